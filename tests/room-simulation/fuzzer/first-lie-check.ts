@@ -6,7 +6,12 @@ import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
-import { type LieMenu, type LieParties, loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-bug-menus.ts';
+import {
+  type LieMenu,
+  type LieParties,
+  loadLieMenu,
+  lyingWith,
+} from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Person } from '../person.ts';
@@ -113,17 +118,18 @@ export function startMenuLie({ view, screen }: ShownScreen, place: number, parti
   return lie;
 }
 
-export const startFirstLie = (liar: ShownScreen, parties?: LieParties) => startMenuLie(liar, 0, parties);
+export const startFirstLie = (liar: ShownScreen, parties?: LieParties) =>
+  startMenuLie(liar, 0, parties);
 
 /** The number of lies on a protocol's menu. */
 export const menuLengthOf = (protocol: string): number =>
   menus.get(protocol)?.({ n: 4, f: 1, liarCount: 1, isLeader: false }).length ?? 0;
 
-/** @throws RoomFailure if a screen draws an unproven lie to a replica that cannot get it */
+/** @throws RoomFailure if a screen draws a private lie to a replica that cannot get it */
 export function checkDrawnLies(room: SimulatedRoom): void {
   for (const { viewer, session } of readingsIn(room)) {
     const lie = viewer.view?.lie;
-    const cores = lie && !lie.isProven && coresOf(room, session);
+    const cores = lie?.isPrivate && coresOf(room, session);
     if (!lie || !cores) continue;
     const receivers = lie.versions.flatMap(({ to }) => to);
     const absent = receivers.find((id) => !cores.reached.some((core) => core.id === id));

@@ -141,6 +141,9 @@ const lieReportMessageSchema = v.strictObject({
       act: v.picklist(['proposal', 'vote']),
       /** The position of the proposal, for example `slot 3`. */
       about: untrustedText('words', v.string()),
+      position: v.exactOptional(
+        v.strictObject({ field: v.picklist(['index', 'term']), value: v.number() }),
+      ),
     }),
   ),
 });

@@ -369,6 +369,8 @@ describe('lies', () => {
         versions,
         isSigned: true,
         isProven: false,
+        isPrivate: true,
+        outcomes: null,
         comparisons: [],
       },
     };

@@ -3,12 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { quietWorld, stepsAt } from '#protocols/shared/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { detailOf } from '#protocols/pbft/summary.ts';
+import { protocolNamed } from '#protocols/registry.ts';
 import type { NumberedLie } from '#runtime/tab/worker-messages.ts';
 import {
   drawnLieOf,
   emptyLieSchedule,
   type KnownLie,
-  lieDrawnMs,
+  lieDrawnMsMax,
+  lieDrawnMsMin,
+  type LieScene,
   nextLieSchedule,
   provenLie,
   reportedLie,
@@ -29,35 +32,56 @@ const silence: NumberedLie = {
   taken: [],
 };
 const proofOf = (accused: ReplicaId, kind = 'E1') =>
-  provenLie({ id: `${accused} ${kind}`, accused });
+  provenLie({ id: `${accused} ${kind}`, accused }, []);
+
+const sceneAt = (now: number, presses = 0): LieScene => ({
+  now,
+  protocol: protocolNamed('pbft'),
+  seats: [],
+  presses,
+});
 
 /** The current lie after each step. */
 function turnsOf(...steps: [now: number, ...known: KnownLie[]][]) {
   let schedule = emptyLieSchedule;
-  return steps.map(([now, ...known]) => (schedule = nextLieSchedule(schedule, known, now)).current);
+  return steps.map(
+    ([now, ...known]) => (schedule = nextLieSchedule(schedule, known, sceneAt(now))).current,
+  );
 }
 
 describe('the schedule', () => {
   const told = reportedLie(r(0), silence);
   const proof = proofOf(r(0));
 
-  test('a proof continues the drawing of its lie, for ten more seconds, and is not drawn again', () => {
-    const [first, ...later] = turnsOf(
-      [0, told],
-      [3_000, proof, told],
-      [2_999 + lieDrawnMs, proof, told],
-      [3_000 + lieDrawnMs, proof, told],
-      [60_000, proof, told],
-    );
-    const proven = { id: present(first).id, key: proof.key };
-    expect(later).toMatchObject([proven, proven, null, null]);
+  test('a proof continues the drawing of its lie', () => {
+    const [first, second] = turnsOf([0, told], [3_000, proof, told]);
+    expect(second).toMatchObject({ id: present(first).id, lie: proof });
+  });
+
+  test('a press ends the drawing, and the lie is not drawn again', () => {
+    const drawn = nextLieSchedule(emptyLieSchedule, [told], sceneAt(0));
+    const ended = nextLieSchedule(drawn, [told], sceneAt(1, 1));
+    expect([drawn.current?.lie, ended.current]).toEqual([told, null]);
+    expect(nextLieSchedule(ended, [told], sceneAt(2, 1))).toBe(ended);
+  });
+
+  test('only the screen that controls the liar draws its lie for more than a minute', () => {
+    const schedule = nextLieSchedule(emptyLieSchedule, [told], sceneAt(0));
+    expect(drawnLieOf(schedule, [], lieDrawnMsMax - 1)).not.toBeNull();
+    expect(drawnLieOf(schedule, [], lieDrawnMsMax)).toBeNull();
+    expect(drawnLieOf(schedule, [], 100 * lieDrawnMsMax, [told.liar])).not.toBeNull();
   });
 
   test('a further proof against the same liar is skipped, and one against another liar waits', () => {
     const other = proofOf(r(1));
     const all = [proof, proofOf(r(0), 'E2'), other];
-    const turns = turnsOf([0, proof], [1, ...all], [lieDrawnMs, ...all], [2 * lieDrawnMs, ...all]);
-    expect(turns.map((turn) => turn?.key ?? null)).toEqual([proof.key, proof.key, other.key, null]);
+    const turns = turnsOf(
+      [0, proof],
+      [1, ...all],
+      [lieDrawnMsMin, ...all],
+      [lieDrawnMsMax, ...all],
+    );
+    expect(turns.map((turn) => turn?.lie)).toEqual([proof, proof, other, other]);
   });
 
   test('a lie that changes only what the liar hears has nothing to draw', () => {
@@ -65,7 +89,7 @@ describe('the schedule', () => {
   });
 
   test('silence is drawn as a missing message, without a signature', () => {
-    expect(drawnLieOf(nextLieSchedule(emptyLieSchedule, [told], 0), [], 0)).toMatchObject({
+    expect(drawnLieOf(nextLieSchedule(emptyLieSchedule, [told], sceneAt(0)), [], 0)).toMatchObject({
       versions: [{ text: 'no COMMIT', to: [r(3)] }],
       isSigned: false,
       isProven: false,

@@ -147,6 +147,8 @@ describe('a lie', () => {
     versions,
     isSigned: true,
     isProven: true,
+    isPrivate: false,
+    outcomes: null,
     comparisons,
   });
   const pair = [testMemberId(1), testMemberId(2)] as const;

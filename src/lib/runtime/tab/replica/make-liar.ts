@@ -154,10 +154,10 @@ function signedPartOf(
   if (!own) return {};
   try {
     const subject = accountability?.subjectOf(own.body);
-    return {
-      isSigned: true,
-      ...(subject && { subject: { act: subject.act, about: shortPositionOf(subject) } }),
-    };
+    if (!subject) return { isSigned: true };
+    const { act, position } = subject;
+    const about = shortPositionOf(subject);
+    return { isSigned: true, subject: { act, about, ...(position && { position }) } };
   } catch {
     // Omit the subject: a liar's statement may not match the schema, and then the protocol cannot describe it.
     return { isSigned: true };

@@ -29,7 +29,7 @@ export const addVerbatimValue = (text: string): void => remember(values, text);
 
 const operations = 'put|get|cas|delete|append';
 /** Verbs that are followed by a value, as in “decided soup”. */
-const verbs = 'decided|proposes?|locked on|(?:prevotes|proof) for';
+const verbs = 'decided|has|have|proposes?|locked on|(?:prevotes|proof) for';
 
 /** The words in our own texts that must not be translated. A test checks them against lessons, protocols and commands. */
 const ownWords = [

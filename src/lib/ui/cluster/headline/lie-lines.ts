@@ -89,16 +89,15 @@ export function harmLine(situation: Situation): HeadlineLine | null {
   if (!harm) return null;
   const copies = copiesSentence(situation, harm);
   const title = copies ? (['The copies differ:', copies] as const) : harmTitleOf(situation, harm);
-  const loss =
-    harm.type === 'disagreement' &&
-    (copies ? `Both have committed ${harm.place}.` : consequences[harm.of]);
+  const place = harm.type === 'disagreement' && copies && `Both have committed ${harm.place}.`;
+  const loss = harm.type === 'disagreement' && !copies && consequences[harm.of];
   if (!isHarmedByLiar(situation)) {
     const cause = harm.hadLiar
       ? `More replicas are faulty than ${protocol.title} tolerates.`
       : 'A replica has a bug, or it lies.';
     const mayBeChance = harm.type === 'disagreement' && harm.of === 'copies' && !harm.hadLiar;
     const why = mayBeChance ? whys.determinism : whys.fork;
-    return { ...line, title, reason: sentences(loss, cause), why };
+    return { ...line, title, reason: sentences(place, loss, cause), why };
   }
   // The title names the victims, so the reason must name the liars.
   const liars = picture.seats.filter(({ hasLied }) => hasLied);
@@ -106,7 +105,7 @@ export function harmLine(situation: Situation): HeadlineLine | null {
     liars.length > 0
       ? `${clause(situation, liars, ['admits', 'admit'])} a lie. Without signatures, nobody can prove it.`
       : 'Nothing is signed, so nobody can prove who did it.';
-  return { ...line, title, reason: sentences(blame, loss), why: explainFaultTolerance(0) };
+  return { ...line, title, reason: sentences(place, blame, loss), why: explainFaultTolerance(0) };
 }
 
 /** The replicas that have really broken their protocol's rules. A lie that still waits has not. */

@@ -48,28 +48,18 @@ function outcomeAt({ field, value }: LogPosition, summary: ReplicaSummary | null
   return { type: later > 0 || executed[0]?.index === 1 ? 'skipped' : 'unknown' };
 }
 
-/** Two different writes of one liar, which other replicas report as executed at the same index. */
-export interface LoggedEquivocation {
-  readonly index: number;
-  readonly batches: readonly [BatchSummary, BatchSummary];
-}
-
-/** The equivocations of `liar` that the logs of the other replicas show. */
-export function loggedEquivocationsOf(
-  liar: ReplicaId,
-  seats: readonly ReportingSeat[],
-): readonly LoggedEquivocation[] {
+/** The indices at which other replicas report that they have executed different writes of `liar`, ascending. */
+export function equivocatedIndicesOf(liar: ReplicaId, seats: readonly ReportingSeat[]): number[] {
   const first = new Map<number, BatchSummary>();
-  const found = new Map<number, LoggedEquivocation>();
+  const found = new Set<number>();
   for (const { id, summary } of seats) {
     if (id === liar || !summary) continue;
     for (const { index, batch, writer } of summary.log) {
       if (writer !== liar || index > summary.commitIndex) continue;
       const other = first.get(index);
       if (!other) first.set(index, batch);
-      else if (!isSame(other.command, batch.command))
-        found.set(index, { index, batches: [other, batch] });
+      else if (!isSame(other.command, batch.command)) found.add(index);
     }
   }
-  return [...found.values()].sort((a, b) => a.index - b.index);
+  return [...found].sort((a, b) => a - b);
 }

@@ -15,13 +15,12 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import type { NumberedLie } from '#runtime/tab/worker-messages.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
-import { type DisputedSlot, loggedEquivocationsOf, withNewOutcomes } from './disputed-slot.ts';
+import { type DisputedSlot, equivocatedIndicesOf, withNewOutcomes } from './disputed-slot.ts';
 import {
   loggedVersionsOf,
   type LieVersion,
   provenVersionsOf,
   reportedVersionsOf,
-  wordsForBatch,
 } from './lie-versions.ts';
 
 export type { LieVersion };
@@ -58,18 +57,21 @@ export const lieDrawnMsMax = 60_000;
 
 /** A lie that this screen knows of: from the liar's own report, from the replicas' logs, or from a conviction. */
 export type KnownLie = {
-  /** Identifies the lie: the conviction's id, or a key derived from the report or the words. */
+  /** Identifies the lie: the conviction's id, or a key derived from the report or the index. */
   readonly key: string;
   readonly liar: ReplicaId;
+  /** The entry that the lie is about. A report names it only if its messages are signed. */
+  readonly position: LogPosition | undefined;
 } & (
   | { readonly source: 'report'; readonly report: NumberedLie }
-  | { readonly source: 'logs'; readonly position: LogPosition; readonly about: string }
-  | { readonly source: 'proof'; readonly position: LogPosition | undefined }
+  | { readonly source: 'logs'; readonly about: string }
+  | { readonly source: 'proof' }
 );
 
 export const reportedLie = (liar: ReplicaId, report: NumberedLie): KnownLie => ({
   key: `${liar} ${report.what} ${report.number}`,
   liar,
+  position: report.sent.find(({ subject }) => subject)?.subject?.position,
   source: 'report',
   report,
 });
@@ -105,19 +107,16 @@ export interface LieScene {
 }
 
 /** The lies that the logs show. Any replica can report a false log (T4), so the liar must admit that it has lied. */
-function loggedLiesIn({ protocol, seats }: LieScene): readonly KnownLie[] {
+function loggedLiesIn({ protocol, seats }: LieScene): readonly LoggedLie[] {
   const liars = protocol.signed ? [] : seats.filter(({ hasLied }) => hasLied);
   return liars.flatMap(({ id: liar }) =>
-    loggedEquivocationsOf(liar, seats).map(({ index, batches }): KnownLie => {
-      const words = batches.map((batch) => wordsForBatch(batch).text).sort();
-      return {
-        key: `${liar} ${words.join(' ')}`,
-        liar,
-        source: 'logs',
-        position: { field: 'index', value: index },
-        about: `${protocol.terms.entry} ${index}`,
-      };
-    }),
+    equivocatedIndicesOf(liar, seats).map((index): LoggedLie => ({
+      key: `${liar} ${index}`,
+      liar,
+      source: 'logs',
+      position: { field: 'index', value: index },
+      about: `${protocol.terms.entry} ${index}`,
+    })),
   );
 }
 
@@ -125,20 +124,22 @@ function loggedLiesIn({ protocol, seats }: LieScene): readonly KnownLie[] {
 function actsIn({ seats, presses }: LieScene): readonly string[] {
   const ofSeats = seats.flatMap(({ id, condition, faults, clock, disk, lying }) => {
     const isUp = ['running', 'frozen', 'starting', 'unknown'].includes(condition);
-    const lies = lying.length > 0 ? lying.map(({ what }) => what) : ['honest'];
+    const lies = lying.length > 0 ? lying : ['honest'];
     const acts = [isUp ? null : condition, ...faults, clock, disk, ...lies];
     return acts.flatMap((act) => (act ? `${id} ${JSON.stringify(act)}` : []));
   });
   return [...ofSeats, `${presses}`];
 }
 
+type LoggedLie = Extract<KnownLie, { source: 'logs' }>;
+
 interface ScheduledLie {
   readonly id: string;
   readonly lie: KnownLie;
   /** When the lie, or its proof, was first drawn. */
   readonly since: number;
-  /** The position of the lie in the logs, if they show it; only for a protocol without signatures. */
-  readonly about: string;
+  /** The same lie as the logs show it; `null` until they do, and in a protocol with signatures. */
+  readonly logged: LoggedLie | null;
   readonly slot: DisputedSlot | null;
   readonly acts: readonly string[];
 }
@@ -169,8 +170,7 @@ export function nextLieSchedule(
   const acts = actsIn(scene);
   const running = acts.every((act) => before.current?.acts.includes(act)) ? before.current : null;
   const chosen = chooseLie(running, fresh.filter(isDrawable), scene.now);
-  const logged = fresh.find(({ liar, source }) => source === 'logs' && liar === chosen?.lie.liar);
-  const current = chosen && { ...withSlot(chosen, logged, scene), acts };
+  const current = chosen && { ...withSlot(chosen, fresh, scene), acts };
   const waiting = current ? fresh.filter(({ liar }) => liar !== current.lie.liar) : [];
   const after = { current, seen: known.flatMap((lie) => (waiting.includes(lie) ? [] : lie.key)) };
   return isSame(after, before) ? before : after;
@@ -193,21 +193,21 @@ function chooseLie(
   const lie = candidates.find(({ source }) => source === 'proof') ?? candidates[0];
   if (!lie) return running;
   const id = lie.liar === running?.lie.liar ? running.id : lie.key;
-  const position = lie.source === 'proof' && lie.position;
-  const slot = position ? { position, outcomes: {} } : null;
-  return { id, lie, since: now, about: '', slot, acts: [] };
+  return { id, lie, since: now, logged: null, slot: null, acts: [] };
 }
 
-/** Updates what the replicas have executed. An unsigned lie has no slot until the logs show it as `logged`. */
+/** Updates what the replicas have executed. An unsigned lie has no slot until the logs show it. */
 function withSlot(
   scheduled: ScheduledLie,
-  logged: KnownLie | undefined,
+  fresh: readonly KnownLie[],
   { seats }: LieScene,
 ): ScheduledLie {
-  if (scheduled.slot) return { ...scheduled, slot: withNewOutcomes(scheduled.slot, seats) };
-  if (logged?.source !== 'logs') return scheduled;
-  const { position, about } = logged;
-  return { ...scheduled, about, slot: withNewOutcomes({ position, outcomes: {} }, seats) };
+  const { lie, slot } = scheduled;
+  const inLogs = fresh.filter((one) => one.source === 'logs').find(({ liar }) => liar === lie.liar);
+  const logged = scheduled.logged ?? inLogs ?? null;
+  const position = lie.position ?? logged?.position;
+  if (!position) return scheduled;
+  return { ...scheduled, logged, slot: withNewOutcomes(slot ?? { position, outcomes: {} }, seats) };
 }
 
 /**
@@ -221,16 +221,25 @@ export function drawnLieOf(
   own: readonly ReplicaId[] = [],
 ): DrawnLie | null {
   if (!current) return null;
-  const { id, lie, since, about, slot } = current;
+  const { id, lie, since, logged, slot } = current;
   const { liar } = lie;
   if (now >= since + lieDrawnMsMax && !own.includes(liar)) return null;
   const outcomes = slot?.outcomes ?? null;
-  const common = { id, liar, outcomes, isPrivate: lie.source === 'report' && !slot };
+  const common = { id, liar, outcomes, isPrivate: lie.source === 'report' && !logged };
   switch (lie.source) {
     case 'report':
-      return { ...common, ...reportedDrawing(lie.report, liar), ...(slot && { about }) };
+      return {
+        ...common,
+        ...reportedDrawing(lie.report, liar),
+        ...(logged && { about: logged.about }),
+      };
     case 'logs':
-      return { ...common, ...unsigned, about, versions: loggedVersionsOf(outcomes ?? {}, liar) };
+      return {
+        ...common,
+        ...unsigned,
+        about: lie.about,
+        versions: loggedVersionsOf(outcomes ?? {}, liar),
+      };
     case 'proof': {
       const conviction = convictions.find((one) => one.id === lie.key);
       return conviction ? { ...common, ...provenDrawing(conviction) } : null;

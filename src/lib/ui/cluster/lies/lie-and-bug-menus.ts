@@ -117,7 +117,10 @@ export function lyingWith(
   // Pick victims among live followers. Each half needs a receiver, and a leader would forward the lie to all.
   const followers = others.filter(({ isAway, leads }) => !isAway && !leads);
   // Neighbours on the ring get different versions, so the lines that show their comparisons do not cross.
-  const half = (followers.length > 0 ? followers : others).filter((_, i) => i % 2 === 0);
+  const candidates = followers.length > 0 ? followers : others;
+  // The smaller half gets the second word, so that the first can win its slot without a timeout.
+  const parity = tellsWords && candidates.length > 1 ? 1 : 0;
+  const half = candidates.filter((_, i) => i % 2 === parity);
   const usual = targetsHalf ? half.map(({ place }) => place) : null;
   const to = victims.length > 0 ? [...victims] : usual;
   const kept = lying.filter((other) => other.what !== what);

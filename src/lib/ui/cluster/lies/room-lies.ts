@@ -75,7 +75,10 @@ export class RoomLies {
     this.#schedule = nextLieSchedule(this.#schedule, [...convictions.map(convictedLie), ...told], {
       now,
       protocol: protocolNamed(this.#run.genesis.protocol),
-      seats: seats.map((seat) => ({ ...seat, lying: known.declarationOf(seat.id).behaviours })),
+      seats: seats.map((seat) => ({
+        ...seat,
+        lying: seat.id === id ? known.lying : known.declarationOf(seat.id).behaviours,
+      })),
       presses: this.#presses,
     });
     const lie = drawnLieOf(this.#schedule, convictions, now, [id]);

@@ -14,8 +14,8 @@
     readonly side: 'left' | 'right';
     /** Whether the popover takes the keyboard focus when it opens. */
     readonly takesFocus?: boolean;
-    /** Whether it covers the dock on an upright phone, so that the ring stays in sight. */
-    readonly coversDock?: boolean;
+    /** Whether it keeps the ring in sight: it is narrow, and on an upright phone it covers the dock. */
+    readonly sparesRing?: boolean;
     readonly onClose: (focus: PopoverFocus) => void;
     readonly children: Snippet;
   }
@@ -24,7 +24,7 @@
     isOpen,
     side,
     takesFocus = false,
-    coversDock,
+    sparesRing,
     onClose,
     children,
   }: Props = $props();
@@ -39,7 +39,7 @@
   bind:this={popover}
   {@attach isOpen && lightDismiss(onClose)}
   class="popover {side}"
-  class:covering={coversDock}
+  class:sparing={sparesRing}
   hidden={!isOpen}
   role="group"
   aria-label={title}
@@ -82,8 +82,12 @@
     }
   }
 
+  .sparing {
+    width: min(25rem, 100%);
+  }
+
   @media (--phone-upright) {
-    .covering {
+    .sparing {
       position: fixed;
       bottom: 0;
       width: 100%;

@@ -112,7 +112,7 @@
       <MoreFaults {view} {seat} {replica} {controls} {perform} />
     </DockPopover>
   {:else if opened === 'Lie' && view.forensics?.liar}
-    <DockPopover title="Lie" isOpen side="left" takesFocus coversDock onClose={close}>
+    <DockPopover title="Lie" isOpen side="left" takesFocus sparesRing onClose={close}>
       <LiePicker
         protocol={view.header.protocol}
         liar={view.forensics.liar}

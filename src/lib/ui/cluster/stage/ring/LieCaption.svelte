@@ -7,9 +7,7 @@
   const { lie, onClose }: { readonly lie: DrawnLie; readonly onClose: (() => void) | undefined } =
     $props();
   const text = $derived(
-    lie.outcomes
-      ? `Each circle shows what it executed in ${lie.about}.`
-      : 'The arrows show who was told what.',
+    lie.outcomes ? `What each copy executed in ${lie.about}` : 'Who was told what',
   );
 </script>
 

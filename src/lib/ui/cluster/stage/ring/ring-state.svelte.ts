@@ -136,7 +136,13 @@ export class RingState {
 
   /** What `RingNode` needs to know of the whole ring, to draw replica `id`. */
   lookOf(id: ReplicaId) {
-    return { face: this.faces.bySeat.get(id), words: this.#words, usualEra: this.#usualEra };
+    const isInSlot = Boolean(this.#input().lie?.outcomes);
+    return {
+      face: this.faces.bySeat.get(id),
+      isInSlot,
+      words: this.#words,
+      usualEra: this.#usualEra,
+    };
   }
 
   /** Returns the index of the partition side that contains replica `id`, or -1 if it is not in the ring. */

@@ -41,6 +41,8 @@ export interface LookContext {
   readonly words?: readonly string[] | undefined;
   /** The term or view of most replicas. Any other stands out. */
   readonly usualEra?: number | undefined;
+  /** Whether the face shows a disputed slot. The present term or view would seem to be that slot's, so it is left out. */
+  readonly isInSlot?: boolean | undefined;
   /** The initials to show in the circle instead of the word, term or view. */
   readonly initials?: string | undefined;
   readonly isCutOff?: boolean | undefined;
@@ -132,7 +134,7 @@ function faceInsideOf(seat: SeatView, context: LookContext): Inside {
   if (!face) return { fill: noValueColour, text: initials ?? '?' };
   const { key, word, colour: fill, isBehind } = face;
   const isFaded = isBehind || isCutOff || !isSeatAlive(seat) || hasNoNews(seat);
-  const common = { fill, isFaded, era: eraTagOf(seat, context) };
+  const common = { fill, isFaded, era: context.isInSlot ? undefined : eraTagOf(seat, context) };
   if (initials !== undefined) {
     return { ...common, text: isWall && textWidthOf(initials) > 2 * radius ? '' : initials };
   }

@@ -147,9 +147,10 @@ const sheets: ScreenshotTour = async (context, screenshotter) => {
   await press(controlButton(page, 'Lie…'));
   await buttonNamed(page, 'Start lying').waitFor();
   await screenshotter.screen(page, 'lie-menu');
+  await press(buttonNamed(page, 'Other lies'));
   await press(buttonNamed(page, 'More lies'));
   await screenshotter.screen(page, 'lie-menu-all');
-  await press(controlButton(page, 'Lie…'));
+  await page.keyboard.press('Escape');
   await press((await openMyLinks(page)).locator('[aria-expanded]').first());
   await screenshotter.screen(page, 'my-links');
 };

@@ -100,13 +100,14 @@ test('[PB1, E1] a change to PBFT keeps the data, and its lying primary is convic
   await playFastest(page);
   await expect(storedValueCell(page, 'hello')).toHaveText('world');
   await press(controlButton(page, 'Lie…'));
-  await press(page.getByRole('radio', { name: /^Tell the others two/ }));
+  await press(buttonNamed(page, 'Own words'));
+  await page.getByLabel('Second word').fill('falafel');
   await press(buttonNamed(page, 'Start lying'));
   await controlReplica(page, 'Ben');
   await sendCommand(page, 'put despite = the lie');
   await expectCommandDone(page, 'put despite = the lie');
   const caught = (await openDetails(page, 'Lies')).getByRole('list', { name: 'Convictions' });
-  await expect(caught).toContainText('despite = the lie');
+  await expect(caught).toContainText('lunch = falafel');
   const proposals = caught.getByRole('listitem').filter({ hasText: 'A proposal for' });
   await press(proposals.getByRole('button', { name: 'Digests and signatures' }));
   await expect(caught.getByText(/^PRE-PREPARE: /)).toHaveCount(2);

@@ -57,6 +57,7 @@ test('each button becomes its opposite in its place', async ({ page }) => {
   }
 
   await press(controlButton(page, 'Lie…'));
+  await press(buttonNamed(page, 'Other lies'));
   await expect(page.getByRole('group', { name: 'Lie', exact: true })).toContainText(
     'Raft tolerates no liar, and its messages are not signed',
   );

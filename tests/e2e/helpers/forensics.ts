@@ -7,7 +7,7 @@ import { openDetails } from './details.ts';
 import { expect } from './expect.ts';
 import type { TranscriptLine } from '#protocols/shared/kit/evidence/transcript.ts';
 import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
-import { press, type NamedTab } from './room.ts';
+import { buttonNamed, press, type NamedTab } from './room.ts';
 import { drawIntervalMs, readRoomView } from './screen.ts';
 
 export interface PrimaryTab extends NamedTab {
@@ -44,6 +44,13 @@ export async function waitForPrimary(
   return found as unknown as PrimaryTab;
 }
 
+/** Goes from the open sheet *Lie* to the three lies in front. Without a log, the sheet begins with them. */
+export async function showOtherLies(page: Page): Promise<void> {
+  await expect(buttonNamed(page, 'Start lying')).toBeVisible();
+  const other = buttonNamed(page, 'Other lies');
+  if (await other.isVisible()) await press(other);
+}
+
 /** Makes the replica of `page` lie, in addition to its present lies. */
 export async function startLying(
   page: Page,
@@ -54,6 +61,7 @@ export async function startLying(
   await expect(controlButton(page, 'Crash')).toBeVisible();
   if (await controlButton(page, 'Lie…').isVisible()) await press(controlButton(page, 'Lie…'));
   else await press((await openMyLies(page)).getByRole('button', { name: 'Add a lie' }));
+  await showOtherLies(page);
   await press(page.getByRole('button', { name: 'More lies' }));
   const radio = page.locator(`input[type=radio][value=${what}]`);
   await radio.waitFor({ state: 'attached' });

@@ -1,4 +1,5 @@
 /** The popover *Lie…* and the inspector's tab *Lies*, in a room of one tab that writes by itself. */
+import { controlReplica, playFastest } from '../helpers/alone.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { controlButton } from '../helpers/controls.ts';
@@ -23,9 +24,45 @@ test('two presses convict the liar, and the inspector shows the proof and its mo
   await expectAccessible(page);
 
   const cards = page.getByRole('region', { name: 'Cluster' }).getByText('signed by Ana');
+  await expect(page.getByText(/^What each copy executed in slot \d+$/)).toBeVisible();
+  await press(buttonNamed(page, 'Close the picture of the lie'));
   await expect(cards).toHaveCount(0);
   await press(proof.getByRole('button', { name: 'See that moment' }));
   await expect(cards.first()).toBeVisible();
+});
+
+test('alone, the liar chooses who is told which word, and tells the same lie under PBFT', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.goto('/#/alone/raft');
+  await playFastest(page);
+  await controlReplica(page, 'Eva');
+  await press(controlButton(page, 'Lie…'));
+  await press(buttonNamed(page, 'Own words'));
+  await page.getByLabel('First word').fill('gnocchi');
+  await page.getByLabel('Second word').fill('falafel');
+  const tell = (name: string, word: string) =>
+    page
+      .getByRole('radiogroup', { name: `Tell ${name}` })
+      .getByLabel(word)
+      .check();
+  for (const name of ['Ana', 'Ben', 'Ida', 'Leo']) await tell(name, 'gnocchi');
+  await expect(buttonNamed(page, 'Start lying')).toHaveAccessibleDescription(
+    /^Tell somebody “falafel”/,
+  );
+  await expect(buttonNamed(page, 'Start lying')).toBeDisabled();
+  await tell('Ida', 'falafel');
+  await press(buttonNamed(page, 'Start lying'));
+
+  const ring = page.getByRole('region', { name: 'Cluster' });
+  await expect(page.getByText('Ana has gnocchi, and Ida has falafel.')).toBeVisible();
+  await expect(ring).toContainText('Executed there by Ida: falafel.');
+  await press(buttonNamed(page, 'Try it under PBFT'));
+  await expect(ring).toContainText(/Eva signed and sent .*“falafel” to Ida\b/);
+  await expect(ring).toContainText('Executed there by Eva, Ida, Leo and 2 more: gnocchi.');
+  await press(buttonNamed(page, 'Close the picture of the lie'));
+  await expect(ring).not.toContainText('signed and sent');
 });
 
 test('Start lying is in sight in small windows, also among all lies, which have no ids', async ({
@@ -38,6 +75,8 @@ test('Start lying is in sight in small windows, also among all lies, which have 
   ]) {
     await page.setViewportSize(size);
     await press(controlButton(page, 'Lie…'));
+    await expect(buttonNamed(page, 'Start lying')).toBeInViewport({ ratio: 1 });
+    await press(buttonNamed(page, 'Other lies'));
     const lies = page.getByRole('group', { name: 'The lie', exact: true });
     await expect(lies.getByRole('radio')).toHaveCount(3);
     await expect(lies.getByRole('radio').first()).toBeChecked();

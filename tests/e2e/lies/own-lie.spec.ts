@@ -28,6 +28,7 @@ async function type(page: Page, source: string): Promise<void> {
 
 async function openEditor(page: Page): Promise<void> {
   await press(controlButton(page, 'Lie…'));
+  await press(buttonNamed(page, 'Other lies'));
   await press(buttonNamed(page, 'Write your own lie…'));
 }
 

@@ -52,6 +52,8 @@ test('the controls keep their places, whatever opens', async ({ page }) => {
     for (const step of [
       () => press(field(page)),
       () => press(controlButton(page, 'Lie…')),
+      // On a phone, that sheet covers the dock.
+      () => page.keyboard.press('Escape'),
       () => pressInMoreFaults(page, 'Pause'),
       () => press(controlButton(page, 'Wake')),
       () => press(buttonNamed(page, 'Look back')),

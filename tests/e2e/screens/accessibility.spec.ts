@@ -135,7 +135,17 @@ test('a room with a convicted liar is accessible with each popover, and with eac
   test.slow();
   const check = (what: string) => test.step(what, () => expectAccessible(page));
   await startWithBots(page, 4, { protocol: 'pbft', keepWriting: true });
-  for (const name of ['Lie…', 'More lies', 'More faults', 'Clock…', 'Disk…', 'My links', 'Room']) {
+  for (const name of [
+    'Lie…',
+    'Own words',
+    'Other lies',
+    'More lies',
+    'More faults',
+    'Clock…',
+    'Disk…',
+    'My links',
+    'Room',
+  ]) {
     await press(buttonNamed(page, name));
     await check(name);
   }

@@ -1,8 +1,8 @@
 /** The popover *Lie…* and the inspector's tab *Lies*, in a room of one tab that writes by itself. */
-import { controlReplica, playFastest } from '../helpers/alone.ts';
+import { controlReplica } from '../helpers/alone.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
-import { controlButton } from '../helpers/controls.ts';
+import { controlButton, playFastest } from '../helpers/controls.ts';
 import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { expectConvicted } from '../helpers/forensics.ts';

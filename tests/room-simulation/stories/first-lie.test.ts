@@ -4,7 +4,7 @@ import type { ProtocolName } from '#protocols/registry.ts';
 import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
 import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
 import { harmIn } from '#ui/cluster/headline/claims.ts';
-import { lieDrawnMs } from '#ui/cluster/lies/drawn-lie.ts';
+import { lieDrawnMsMax } from '#ui/cluster/lies/drawn-lie.ts';
 import { loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { momentOfProof } from '#ui/cluster/lies/proof-moment.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
@@ -164,7 +164,7 @@ test.each(ofSampledProtocols(twoVotes))(
 describe('the drawing', () => {
   const pbft = { protocol: 'pbft', keepWriting: true } as const;
 
-  test('[PB24] shows who was told what and who compared, for ten seconds and through a view change', () =>
+  test('[PB24] shows who was told what and who compared, also through a view change', () =>
     inOrderedRoom(pbft, async (room, [ana, ben, cleo, dan]) => {
       // A PREPARE that overtakes the proposal is not answered with the other version. These delays prevent that.
       for (const [from, to] of [
@@ -176,7 +176,7 @@ describe('the drawing', () => {
         performAction(from, { type: 'setLink', fault: { peer: sessionOf(to).id, delayMs: 100 } });
       }
       await room.pass(1_700);
-      startFirstLie(ana);
+      await startLying(room, ana, { what: 'PB24', to: [1, 3] });
       await expectConviction(room, ana);
       await room.pass(500);
       const drawn = present(drawingOn(ben));
@@ -196,10 +196,11 @@ describe('the drawing', () => {
         [3, 2],
       ]);
 
-      await room.pass(lieDrawnMs - 3_000);
+      await room.pass(7_000);
       expect(replicaSummaryOf(ben).term).toBe(1);
-      expect(drawingOn(ben)).toEqual(drawn);
+      expect(drawingOn(ben)).toEqual({ ...drawn, outcomes: expect.anything() });
       expect(waiting()).toBeNull();
+      await press(room, ana, 'Stop lying');
       await expectWithin(room, 4_000, () => room.people.map(drawingOn), [null, null, null, null]);
       expect(seatOn(ben, ana)).toMatchObject({ liar: 'convicted' });
 
@@ -208,24 +209,24 @@ describe('the drawing', () => {
       expect(present(present(then).lie).comparisons).toHaveLength(drawn.comparisons.length);
     }));
 
-  test('is the same in the saved run, from the proof on and for ten seconds', () =>
+  test('is the same in the saved run, from the proof on and for a minute', () =>
     inOrderedRoom(pbft, async (room, [ana, ben]) => {
       await room.pass(1_700);
       startFirstLie(ana);
       await expectConviction(room, ana);
-      await room.pass(500);
-      const { liar, about, what, versions } = present(viewOf(ben).lie);
-      await room.pass(lieDrawnMs + 2_000);
+      await room.pass(5_000);
+      const { liar, about, what, versions, outcomes } = present(viewOf(ben).lie);
+      await room.pass(lieDrawnMsMax);
 
       const { file } = await saveRun(room, ana);
       const { moments } = await playSavedRun(file, await replayFile(file), () => undefined);
       const proven = moments.filter(({ picture }) => picture.convictions.length > 0);
-      const end = present(proven[0]).at + lieDrawnMs;
+      const end = present(proven[0]).at + lieDrawnMsMax;
       const drawn = moments.filter(({ picture }) => picture.lie);
       expect(drawn.map(({ at }) => at)).toEqual(proven.flatMap(({ at }) => (at < end ? at : [])));
       expect(present(moments.at(-1)).at).toBeGreaterThan(end);
       const { lie } = present(drawn.at(-1)).picture;
-      expect(lie).toMatchObject({ liar, about, what, isProven: true });
+      expect(lie).toMatchObject({ liar, about, what, outcomes, isProven: true });
       // Each replica that finds the evidence lists the versions in the order in which it got them.
       expect(new Set(present(lie).versions)).toEqual(new Set(versions));
       expect(present(lie).comparisons).not.toEqual([]);

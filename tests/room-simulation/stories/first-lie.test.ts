@@ -176,7 +176,7 @@ describe('the drawing', () => {
         performAction(from, { type: 'setLink', fault: { peer: sessionOf(to).id, delayMs: 100 } });
       }
       await room.pass(1_700);
-      await startLying(room, ana, { what: 'PB24', to: [1, 3] });
+      await startLying(room, ana, { what: 'PB24', to: [ben, dan] });
       await expectConviction(room, ana);
       await room.pass(500);
       const drawn = present(drawingOn(ben));

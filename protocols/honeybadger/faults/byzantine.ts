@@ -141,7 +141,7 @@ const sendTwoBatches: LieKind = {
 const tellTwoWords: LieKind = signedTwoWordsLie(
   {
     id: badgerLie.twoWords,
-    waitsFor: 'command',
+    waitsFor: 'message',
     tellsWords: 'at once',
     forecast: bftForecast,
     convictedBy: ['E1', 'E2'],

@@ -20,18 +20,21 @@ import { createTwinsLie } from '#protocols/shared/byzantine/twin.ts';
 import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
 import { fakeDigest, doubleVoteLie } from '#protocols/shared/byzantine/two-votes.ts';
 import {
-  askToSign,
+  signingJob,
   asForwarded,
   bftForecast,
   oneDispute,
   signedRequestsIn,
   signedTwoWordsLie,
+  type TwoWrites,
   withSecondWrite,
 } from '#protocols/shared/byzantine/two-words.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import { toBeSignedWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
@@ -110,6 +113,7 @@ function withBody(message: HotStuffMessage, body: HotStuffStatement): HotStuffMe
 // Lies of leaders: what they propose, to whom, and on which certificate.
 
 type LieKind = BehaviourKind<HotStuffMessage, HotStuffState, HotStuffNote>;
+type HotStuffLie = Lie<HotStuffMessage, HotStuffNote>;
 type Liar = LiarContext<HotStuffMessage, HotStuffState, HotStuffNote>;
 type ProposalMessage = Extract<HotStuffMessage, { type: 'PROPOSAL' }>;
 
@@ -635,13 +639,69 @@ const voteTwice: LieKind = doubleVoteLie(
   },
 );
 
-/** The liar stops reading after this many reads for each replica. With leaders by reputation, its turn may never come. */
+// The lie with two words.
+
+/** The liar stops after this many reads for each replica. With leaders by reputation, its turn may never come. */
 const readsPerVoterMax = 4;
 
 /**
- * The liar keeps its first write to itself until it leads, and then proposes both. An idle cluster stays in its view, so
- * the liar reads `lunch` until its turn has come.
+ * Keeps the first write in the liar's own pool until it leads. An idle cluster stays in its view, so the liar has the
+ * others order one read after another.
  */
+function awaitTurn({ first, second }: TwoWrites<SignedRequest>, liar: Liar): HotStuffLie {
+  const { self, state, voters } = liar;
+  const others = voters.filter((id) => id !== self);
+  const keepSecret = (effect: HotStuffEffect): readonly HotStuffEffect[] => {
+    if (effect.type !== 'send' || effect.message.type !== 'REQUEST') return [effect];
+    const requests = effect.message.requests.filter((request) => request !== first);
+    return requests.length > 0 ? sendTo(effect.to, { type: 'REQUEST', requests }) : [];
+  };
+  let readCount = 0;
+  let isReading = false;
+  return (event, step) => {
+    const reads = signedRequestsIn(event, hotStuffLie.twoWords);
+    if (reads) return sendTo(others, { type: 'REQUEST', requests: reads });
+    const effects = step(event).flatMap(keepSecret);
+    if (!state.requests.has(first)) effects.push(...step(asForwarded(self, first)));
+    if (effects.some((effect) => effect.type === 'apply' && effect.writer === self))
+      isReading = false;
+    const hasProposed = effects.some((one) => one.type === 'send' && isProposal(one.message, liar));
+    if (isReading || hasProposed || readCount >= readsPerVoterMax * voters.length) return effects;
+    isReading = true;
+    const read = { op: 'get', key: lunchKey } as const;
+    const job = signingJob(hotStuffLie.twoWords, second.seq + ++readCount, [read]);
+    return [...effects, { type: 'ask', job }];
+  };
+}
+
+/**
+ * Holds back the liar's votes of `view` until a victim has echoed a probe. Otherwise the first block may be certified
+ * before the second arrives, and then nobody compares them.
+ */
+function voteAfterEcho(view: number, victims: readonly ReplicaId[]): HotStuffLie {
+  let heldVotes: HotStuffEffect[] | null = [];
+  let hasProbed = false;
+  return (event, step) => {
+    if (!heldVotes) return step(event);
+    const message = event.type === 'receive' && victims.includes(event.from) && event.message;
+    if (message && message.type === 'PROBE' && message.isReply && message.tag === view) {
+      const votes = heldVotes;
+      heldVotes = null;
+      return [...votes, ...step(event)];
+    }
+    const isVote = (effect: HotStuffEffect): boolean =>
+      effect.type === 'send' &&
+      effect.message.type === 'VOTE' &&
+      effect.message.statement.body.view === view;
+    const effects = step(event);
+    heldVotes.push(...effects.filter(isVote));
+    const probes = hasProbed ? [] : sendTo(victims, { type: 'PROBE', tag: view, isReply: false });
+    hasProbed = true;
+    return [...effects.filter((effect) => !isVote(effect)), ...probes];
+  };
+}
+
+/** The liar waits for its turn, and then proposes both words. */
 const tellTwoWords: LieKind = signedTwoWordsLie(
   {
     id: hotStuffLie.twoWords,
@@ -651,32 +711,14 @@ const tellTwoWords: LieKind = signedTwoWordsLie(
     convictedBy: ['E1'],
   },
   (writes, liar) => {
-    const { self, state, voters } = liar;
+    let stage = awaitTurn(writes, liar);
     const dispute = oneDispute<HotStuffMessage, HotStuffNote>((message) => {
       if (!isProposal(message, liar)) return null;
       const block = withSecondWrite(message.block, writes);
+      if (block && !dispute.hasBegun()) stage = voteAfterEcho(block.view, writes.victims);
       return block && withBlock(message, block, liar);
     }, writes.tell);
-    const keepSecret = editSends<HotStuffMessage, HotStuffNote>(voters, (message, to) => {
-      if (message.type !== 'REQUEST') return send(to, message);
-      const requests = message.requests.filter((request) => request !== writes.first);
-      return requests.length > 0 ? sendTo(to, { ...message, requests }) : [];
-    });
-    let readCount = 0;
-    let isSigning = false;
-    return (event, step) => {
-      if (dispute.hasBegun()) return dispute.edit(step(event));
-      const reads = signedRequestsIn(event, hotStuffLie.twoWords);
-      if (reads) isSigning = false;
-      const effects = [...keepSecret(reads ? { type: 'request', requests: reads } : event, step)];
-      if (!state.requests.has(writes.first)) effects.push(...step(asForwarded(self, writes.first)));
-      const edited = dispute.edit(effects);
-      const isIdle = !dispute.hasBegun() && !isSigning && state.requests.size === 1;
-      if (!isIdle || readCount >= readsPerVoterMax * voters.length) return edited;
-      isSigning = true;
-      const seq = writes.second.seq + ++readCount;
-      return [...edited, askToSign(hotStuffLie.twoWords, seq, [{ op: 'get', key: lunchKey }])];
-    };
+    return (event, step) => dispute.edit(stage(event, step));
   },
 );
 
@@ -712,7 +754,7 @@ const runTwinChains: LieKind = {
     const second = equivocationVictims(behaviour, liar);
     const accomplices = accomplicesOf(behaviour, liar);
     const lie = createTwinsLie(context, second, accomplices, accepts);
-    return lie as Lie<HotStuffMessage, HotStuffNote>;
+    return lie as HotStuffLie;
   },
 };
 

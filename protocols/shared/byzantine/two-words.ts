@@ -11,11 +11,18 @@ import {
   type Lie,
 } from '#protocols/shared/checking/behaviour.ts';
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { lieStartTimer, type Effect, type Event } from '#protocols/shared/contract/replica.ts';
+import {
+  lieStartTimer,
+  type Effect,
+  type Event,
+  type HostJob,
+  type Ticks,
+} from '#protocols/shared/contract/replica.ts';
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import type { Probe } from '#protocols/shared/kit/probes.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { accomplicesOf, equivocationVictims, send, splitAudience } from './edits.ts';
@@ -79,11 +86,15 @@ export function signedTwoWordsLie<M, S, N>(
       const audience = audienceOf(behaviour, liar);
       const beginWith = (requests: Batch): Lie<M, N> => {
         const [first, second] = requests as readonly [SignedRequest, SignedRequest];
-        return afterHearing(audience.victims, begin({ first, second, ...audience }, liar));
+        return afterHearing(
+          audience.victims,
+          liar.timing.electionTicksMax,
+          begin({ first, second, ...audience }, liar),
+        );
       };
       return afterDrawing((seq) =>
-        after(
-          () => [askToSign(card.id, seq, commandsOf(behaviour))],
+        afterJob(
+          signingJob(card.id, seq, commandsOf(behaviour)),
           (event) => signedRequestsIn(event, card.id),
           beginWith,
         ),
@@ -117,14 +128,9 @@ function audienceOf(
 /** An event to which no honest replica reacts. */
 const lieStart = { type: 'timeout', timer: lieStartTimer } as const;
 
-type Step<M, N> = Parameters<Lie<M, N>>[1];
-
-/**
- * Follows the protocol, and runs `ask` after the first event. As soon as an event brings the answer, the lie from `next`
- * takes over. The replica does not see that answer.
- */
-function after<M, N, A>(
-  ask: (step: Step<M, N>) => readonly Effect<M, N>[],
+/** Follows the protocol until the host has done `job`. Then the lie from `next` takes over. */
+function afterJob<M, N, A>(
+  job: HostJob,
   answerIn: (event: Event<M>) => A | null,
   next: (answer: A) => Lie<M, N>,
 ): Lie<M, N> {
@@ -134,46 +140,53 @@ function after<M, N, A>(
     if (lie) return lie(event, step);
     if (!hasAsked) {
       hasAsked = true;
-      return [...step(event), ...ask(step)];
+      return [...step(event), { type: 'ask', job }];
     }
     const answer = answerIn(event);
     if (answer === null) return step(event);
     lie = next(answer);
-    return lie(event.type === 'answer' ? lieStart : event, step);
+    return lie(lieStart, step);
   };
 }
 
 function afterDrawing<M, N>(next: (seq: number) => Lie<M, N>): Lie<M, N> {
-  return after<M, N, number>(
-    () => [{ type: 'ask', job: { type: 'flip', below: firstNumbersMax } }],
+  return afterJob<M, N, number>(
+    { type: 'flip', below: firstNumbersMax },
     (event) =>
       event.type === 'answer' && event.answer.type === 'flipped' ? event.answer.value : null,
     (drawn) => next(1 + (drawn % firstNumbersMax)),
   );
 }
 
-/**
- * Keeps `lie` back until a victim is heard, so that its one slot is not lost on a cut link. An idle cluster is silent,
- * so the replica first asks the others for their status, as it does when it wakes.
- */
-function afterHearing<M, N>(victims: readonly ReplicaId[], lie: Lie<M, N>): Lie<M, N> {
-  return after<M, N, true>(
-    (step) => step({ type: 'wake', elapsedTicks: 0 }),
-    (event) => ('from' in event && victims.includes(event.from)) || null,
-    () => lie,
-  );
+/** Keeps `lie` back until a victim is heard, so that its one slot is not lost on a cut link. It probes them until then. */
+function afterHearing<M, N>(
+  victims: readonly ReplicaId[],
+  ticks: Ticks,
+  lie: Lie<M, N>,
+): Lie<M, N> {
+  const probe: Probe = { type: 'PROBE', tag: 0, isReply: false };
+  let isHeard = false;
+  return (event, step) => {
+    isHeard ||= 'from' in event && victims.includes(event.from);
+    if (isHeard) return lie(event, step);
+    // The timer is lost when the machine sleeps.
+    const isDue =
+      event.type === 'wake' || (event.type === 'timeout' && event.timer === lieStartTimer);
+    if (!isDue) return step(event);
+    return [
+      ...step(event),
+      ...send<M, N>(victims, probe as M),
+      { type: 'setTimer', timer: lieStartTimer, ticksMin: ticks, ticksMax: ticks },
+    ];
+  };
 }
 
-/** Asks the host to sign `commands` as requests of the liar's own client, numbered from `seq`. */
-export function askToSign(
-  lie: string,
-  seq: number,
-  commands: readonly Command[],
-): Effect<never, never> {
+/** The job that signs `commands` as requests of the liar's own client, numbered from `seq`. */
+export function signingJob(lie: string, seq: number, commands: readonly Command[]): HostJob {
   const drafts = commands.map(
     (command, i) => ({ key: 'own', nonce, seq: seq + i, ackedBelow: 1, command }) as const,
   );
-  return { type: 'ask', job: { type: 'signRequests', lie, drafts } };
+  return { type: 'signRequests', lie, drafts };
 }
 
 /** The requests that the host has signed for `lie`, if `event` brings them. */
@@ -261,7 +274,7 @@ export function proposeOrVoteTwice<M extends object, S, N>(
   { leads, isProposal, secondVersion }: ProposerOrVoter<M, S, N>,
 ): BehaviourKind<M, S, N> {
   const details = {
-    waitsFor: 'command',
+    waitsFor: 'message',
     tellsWords: 'voting twice',
     forecast: bftForecast,
   } as const;

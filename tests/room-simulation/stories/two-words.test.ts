@@ -4,7 +4,7 @@ import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { LieWords } from '#protocols/shared/checking/behaviour.ts';
 import { commandsIn } from '#runtime/host/message-summary.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
-import { harnessOf, logProtocols } from '../../protocols/fixtures/harnesses.ts';
+import { harnessOf, logProtocols, protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
@@ -14,7 +14,14 @@ import type { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, runCommand } from './helpers/actions.ts';
 import { ownLiarViewOn } from './helpers/evidence.ts';
 import { gunzipText, replayFile, saveRun } from './helpers/saved-run.ts';
-import { convictedNamesOn, peopleExcept, seatOn, sessionOf, traceOn, viewOf } from './helpers/screen.ts';
+import {
+  convictedNamesOn,
+  peopleExcept,
+  seatOn,
+  sessionOf,
+  traceOn,
+  viewOf,
+} from './helpers/screen.ts';
 import { expectOnScreens, inOrderedRoom, waitFor } from './helpers/story.ts';
 
 const words: LieWords = ['gnocchi', 'falafel'];
@@ -96,7 +103,7 @@ function playWay(protocol: ProtocolName, { split, leads }: (typeof ways)[number]
     const { signed } = protocolNamed(protocol);
     const menu = harnessOf(protocol).behaviours;
     const votesTwice = !leads && menu.some(({ tellsWords }) => tellsWords === 'voting twice');
-    const indexBefore = coreOf(room, liar).lastWrite?.index ?? 0;
+    const indexBefore = coreOf(room, liar).commitIndex;
     tell(liar, victims);
 
     if (signed) await expectOnScreens(room, room.people, convictedNamesOn, [liar.name]);
@@ -112,10 +119,13 @@ function playWay(protocol: ProtocolName, { split, leads }: (typeof ways)[number]
     if (signed) expect([[first], [second]]).toContainEqual([...new Set(lunches)]);
     else expect(lunches).toEqual(others.map(told));
     await expectTrueFaces(room);
-    const writes = room.people.map((one) => present(coreOf(room, one).lastWrite));
-    expect(writes.map(({ writer }) => writer)).toEqual(writes.map(() => sessionOf(liar).id));
-    // Two words, and a read for each leader that the liar waits for.
-    expect(Math.max(...writes.map(({ index }) => index)) - indexBefore).toBeLessThanOrEqual(6);
+    const logs = others.map((one) => coreOf(room, one).log);
+    const writes = logs.flat().filter(({ index, batch }) => index > indexBefore && batch.command);
+    expect([...new Set(writes.map(({ writer }) => writer))]).toEqual([sessionOf(liar).id]);
+    // Two words, and at most one read for each turn that the liar waits.
+    expect(new Set(writes.map(({ index }) => index)).size).toBeLessThanOrEqual(
+      2 + room.people.length,
+    );
     expect(ownLiarViewOn(liar)).toMatchObject({ isTold: true, waitsFor: null });
 
     const received = await wordsReceivedFrom(room, liar);
@@ -125,6 +135,7 @@ function playWay(protocol: ProtocolName, { split, leads }: (typeof ways)[number]
   });
 }
 
+const lyingLogs = logProtocols.filter((name) => protocolsWithLies.includes(name));
 const staged: readonly ProtocolName[] = ['raft', 'pbft', 'hotstuff'];
 
 describe.each(staged)('%s', (protocol) => {
@@ -140,7 +151,8 @@ describe.each(staged)('%s', (protocol) => {
       performAction(ana, { type: 'wake' });
       await room.pass(3_000);
       const guests = peopleExcept(room.people, ana);
-      const liar = guests.find((one) => isLeading(present(seatOn(one, one))) === leads) ?? present(guests[0]);
+      const liar =
+        guests.find((one) => isLeading(present(seatOn(one, one))) === leads) ?? present(guests[0]);
       const others = peopleExcept(room.people, liar);
       tell(liar, others.slice(0, 2));
       for (const word of words) {
@@ -152,33 +164,39 @@ describe.each(staged)('%s', (protocol) => {
   );
 });
 
-describe.each(protocolRows(logProtocols.filter((name) => !staged.includes(name))))('%s', (protocol) => {
-  test.each(ways)('the second word goes to $split; the liar leads: $leads', (way) =>
-    playWay(protocol, way),
-  );
-});
+describe.each(protocolRows(lyingLogs.filter((name) => !staged.includes(name))))(
+  '%s',
+  (protocol) => {
+    test.each(ways)('the second word goes to $split; the liar leads: $leads', (way) =>
+      playWay(protocol, way),
+    );
+  },
+);
 
-describe.each(protocolRows(logProtocols))('%s, after a crash', (protocol) => {
+describe.each(protocolRows(lyingLogs))('%s, after a crash', (protocol) => {
   test.each([true, false])('the lie has a result, and then rests; the liar leads: %s', (leads) =>
-    inOrderedRoom({ protocol, switches: protocol === 'hotstuff' ? ['steady-leaders'] : [] }, async (room) => {
-      const liar = await chooseLiar(room, leads);
-      const others = peopleExcept(room.people, liar);
-      const crashed = present(others.findLast((one) => !isLeading(present(seatOn(one, one)))));
-      performAction(crashed, { type: 'crash' });
-      await expectOnScreens(room, [liar], (one) => seatOn(one, crashed)?.condition, 'crashed');
-      const running = peopleExcept(others, crashed);
-      tell(liar, running.slice(0, 1));
-      await waitFor(room, 30_000, () =>
-        protocolNamed(protocol).signed
-          ? running.every((one) => convictedNamesOn(one).includes(liar.name))
-          : new Set(running.map((one) => lunchOf(room, one))).size === 2,
-      );
-      await room.pass(30_000);
-      const progress = () => running.map((one) => coreOf(room, one).commitIndex);
-      const before = progress();
-      await room.pass(15_000);
-      expect(progress()).toEqual(before);
-    }),
+    inOrderedRoom(
+      { protocol, switches: protocol === 'hotstuff' ? ['steady-leaders'] : [] },
+      async (room) => {
+        const liar = await chooseLiar(room, leads);
+        const others = peopleExcept(room.people, liar);
+        const crashed = present(others.findLast((one) => !isLeading(present(seatOn(one, one)))));
+        performAction(crashed, { type: 'crash' });
+        await expectOnScreens(room, [liar], (one) => seatOn(one, crashed)?.condition, 'crashed');
+        const running = peopleExcept(others, crashed);
+        tell(liar, running.slice(0, 1));
+        await waitFor(room, 30_000, () =>
+          protocolNamed(protocol).signed
+            ? running.every((one) => convictedNamesOn(one).includes(liar.name))
+            : new Set(running.map((one) => lunchOf(room, one))).size === 2,
+        );
+        await room.pass(30_000);
+        const progress = () => running.map((one) => coreOf(room, one).commitIndex);
+        const before = progress();
+        await room.pass(15_000);
+        expect(progress()).toEqual(before);
+      },
+    ),
   );
 });
 
@@ -189,7 +207,14 @@ test.each(staged)('%s: new words tell a new lie', (protocol) =>
     tell(liar, [present(victim)], ['rice', 'tea']);
     await room.pass(20_000);
     tell(liar, [present(victim)]);
-    await expectOnScreens(room, [liar], (one) => arrowsOn(room, one), arrowsFor(rest, [present(victim)]));
-    await waitFor(room, 15_000, () => room.people.every((one) => words.includes(lunchOf(room, one) ?? '')));
+    await expectOnScreens(
+      room,
+      [liar],
+      (one) => arrowsOn(room, one),
+      arrowsFor(rest, [present(victim)]),
+    );
+    await waitFor(room, 15_000, () =>
+      room.people.every((one) => words.includes(lunchOf(room, one) ?? '')),
+    );
   }),
 );

@@ -75,7 +75,7 @@ export interface RoomHistory {
   readonly uneven: readonly MemberId[];
   /** The members that report a truncated history: they ran more operations than a client records. */
   readonly full: readonly MemberId[];
-  /** Clients whose commands were executed but whose history is lost: their tabs were closed or reloaded. */
+  /** Clients whose commands were executed but whose history is lost: they served a lie, or their tabs were closed or reloaded. */
   readonly lost: readonly ClientId[];
 }
 

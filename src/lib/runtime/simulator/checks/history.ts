@@ -1,8 +1,12 @@
 /** Checks the clients' answers against the executed log (I14, I16). */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import { wasExecuted } from '#protocols/shared/contract/service/client.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { formatWitness } from '#protocols/shared/checking/linearizability/text.ts';
-import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
+import {
+  checkLinearizability,
+  type HistoryOperation,
+} from '#protocols/shared/checking/linearizability/index.ts';
 import type { ClientCall } from '../clients.ts';
 import type { Simulation } from '../simulation.ts';
 import { PossibleValuesCheck } from './possible-values.ts';
@@ -23,10 +27,12 @@ export type HistoryFinding = 'ok' | 'open' | Violation;
 /**
  * Checks that every answer matches the log, that every request has its own log index, and that the history is
  * linearizable. Only local reads may be stale, but no client may see the state go back.
+ * @param liarWrites writes without a history. Each may take effect at any time
  */
 export function checkClientHistory(
   history: readonly ClientCall[],
   applied: readonly AppliedEntry[],
+  liarWrites: readonly Command[] = [],
 ): HistoryFinding {
   const executed = history.filter(isExecuted);
   const current = history.filter(({ served }) => served !== 'local');
@@ -41,13 +47,16 @@ export function checkClientHistory(
     ) ??
     wentBack(current.filter(isExecuted)) ??
     wentBackForOne(executed);
-  return wrong ?? checkOrder(current);
+  const unanswered = { client: 'a liar', calledAt: 0, answeredAt: null, result: null };
+  return (
+    wrong ?? checkOrder([...current, ...liarWrites.map((command) => ({ ...unanswered, command }))])
+  );
 }
 
 /** Checks all answers that clients got in a simulation. Without a log, it checks only their linearizability. */
 export function checkClientAnswers({ options, clients, monitor }: Simulation): HistoryFinding {
   if (options.harness.protocol.isUnordered) return checkOrder(clients.history);
-  return checkClientHistory(clients.history, monitor.applied);
+  return checkClientHistory(clients.history, monitor.applied, monitor.liarWrites);
 }
 
 /** Finds an answer that violates the protocol's guarantees. Always `null` for an unordered protocol. */
@@ -57,7 +66,7 @@ export function wrongAnswerIn(simulation: Simulation): Violation | null {
   return typeof verdict === 'object' ? verdict : null;
 }
 
-function checkOrder(history: readonly ClientCall[]): HistoryFinding {
+function checkOrder(history: readonly HistoryOperation[]): HistoryFinding {
   const verdict = checkLinearizability(history, { stepsMax: searchStepsMax });
   if (verdict.verdict === 'ok') return 'ok';
   if (verdict.verdict === 'unknown') return 'open';

@@ -3,6 +3,7 @@ import type { Checker, Violation } from '#protocols/shared/checking/checker.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
+import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { AnyHarness, DeepState, Milestone } from '#protocols/shared/checking/harness.ts';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
@@ -17,6 +18,8 @@ export interface AppliedEntry {
 export class InvariantMonitor {
   /** The command and result at each log index, from the first replica that executed it. Item 0 is index 1. */
   readonly applied: AppliedEntry[] = [];
+  /** The words that liars have written. No simulated client has them in its history. */
+  readonly liarWrites: Command[] = [];
   /** The first violation. Later ones are ignored, because they may only be its consequences. */
   violation: Violation | null = null;
   /** The decided instances, in a protocol without a log. */
@@ -107,8 +110,12 @@ export class InvariantMonitor {
 
   #note(effect: Effect<unknown, unknown>, state: Readonly<unknown>): void {
     if (effect.type === 'apply') {
-      const { index, command, result } = effect;
-      if (index > this.applied.length) this.applied[index - 1] = { command, result };
+      const { index, command, result, writer } = effect;
+      if (index > this.applied.length) {
+        this.applied[index - 1] = { command, result };
+        const isWord = command?.op === 'put' && command.key === lunchKey;
+        if (isWord && writer && this.#liars.has(writer)) this.liarWrites.push(command);
+      }
     }
     if (effect.type === 'take') this.taken++;
     if (effect.type !== 'note') return;

@@ -125,7 +125,8 @@ function loggedLiesIn({ protocol, seats }: LieScene): readonly KnownLie[] {
 function actsIn({ seats, presses }: LieScene): readonly string[] {
   const ofSeats = seats.flatMap(({ id, condition, faults, clock, disk, lying }) => {
     const isUp = ['running', 'frozen', 'starting', 'unknown'].includes(condition);
-    const lies = lying.length > 0 ? lying.map(({ what }) => what) : ['honest'];
+    const lies =
+      lying.length > 0 ? lying.map(({ what, to, words }) => [what, to, words]) : ['honest'];
     const acts = [isUp ? null : condition, ...faults, clock, disk, ...lies];
     return acts.flatMap((act) => (act ? `${id} ${JSON.stringify(act)}` : []));
   });

@@ -120,6 +120,7 @@ export function comesWithWrites(
 export function liePressText(lie: LieDescription, situation: LiarSituation): string {
   const { seat, protocol } = situation;
   const isLeader = isLeading(seat);
+  if (lie.tellsWords) return '';
   if (protocol.instances || !comesWithWrites(lie.waitsFor, protocol, { isLeader })) return '';
   if (lieWaitText(lie, situation) !== occasionText(lie.waitsFor, situation)) return '';
   const needsTurn = lie.waitsFor === 'leading' && !protocol.terms.staleLeaderText;

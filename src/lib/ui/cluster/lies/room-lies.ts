@@ -19,7 +19,7 @@ import {
 import { forensicsOf, type ForensicsView } from './forensics.ts';
 import { loadLieDescriptions } from './lie-and-bug-menus.ts';
 import type { LieDescription } from './lie-text.ts';
-import { firstLiesOf, toldLiesOf, unreachedFrom, withoutAbsentReceivers } from './told-lies.ts';
+import { FirstLies, toldLiesOf, unreachedFrom, withoutAbsentReceivers } from './told-lies.ts';
 
 export class RoomLies {
   readonly #session: ScreenSession;
@@ -29,8 +29,7 @@ export class RoomLies {
   readonly #tagger: UntrustedTextTagger;
   #schedule = emptyLieSchedule;
   #presses = 0;
-  /** For each active lie, the first report that has reached a victim. */
-  #firstLies: readonly NumberedLie[] = [];
+  readonly #firstLies = new FirstLies();
   /** The number of the last report that {@link update} has read. */
   #lastRead = 0;
   /** The descriptions of the protocol's lies. They are loaded only once this tab's replica lies; `null` until then. */
@@ -56,7 +55,7 @@ export class RoomLies {
     const fresh = forensics.lies.filter(({ number }) => number > this.#lastRead);
     this.#lastRead = fresh.at(-1)?.number ?? this.#lastRead;
     const told = fresh.length > 0 ? toldLiesOf(fresh, unreachedFrom(id, currentSeats())) : [];
-    this.#firstLies = firstLiesOf(forensics.lying, [...this.#firstLies, ...told]);
+    this.#firstLies.update(forensics.lying, told);
   }
 
   /** Ends the picture of the lie, because the person has written or has closed it. */
@@ -71,11 +70,14 @@ export class RoomLies {
     // While lies are secret, draw none: a neighbour could see the screen. The drawing waits for the reveal.
     if (isSecret) return { forensics, lie: null };
     const { convictions } = forensics;
-    const told = this.#firstLies.map((lie) => reportedLie(id, this.#tagged(lie)));
+    const told = this.#firstLies.reports.map((lie) => reportedLie(id, this.#tagged(lie)));
     this.#schedule = nextLieSchedule(this.#schedule, [...convictions.map(convictedLie), ...told], {
       now,
       protocol: protocolNamed(this.#run.genesis.protocol),
-      seats: seats.map((seat) => ({ ...seat, lying: known.declarationOf(seat.id).behaviours })),
+      seats: seats.map((seat) => ({
+        ...seat,
+        lying: seat.id === id ? known.lying : known.declarationOf(seat.id).behaviours,
+      })),
       presses: this.#presses,
     });
     const lie = drawnLieOf(this.#schedule, convictions, now, [id]);
@@ -102,7 +104,7 @@ export class RoomLies {
       fork,
       reports: this.#proposals.about(convictions, fork),
       lies: run.seated ? forensics.lies.map((lie) => this.#tagged(lie)) : null,
-      firstLies: this.#firstLies,
+      firstLies: this.#firstLies.reports,
       menu: this.#menu ?? [],
       seats,
       secrets: { lying, own },

@@ -4,6 +4,7 @@
  */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import type { LieReportMessage, NumberedLie } from '#runtime/tab/worker-messages.ts';
 import { faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
 import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -35,18 +36,29 @@ export function toldLiesOf(
     .map((lie) => ({ ...lie, sent: lie.sent.map(narrow), instead: lie.instead.map(narrow) }));
 }
 
-/** Other messages only prepare a lie with words: they force an election, or wait for a turn. */
-const isAboutSlot = ({ carries, subject }: LieReportMessage): boolean =>
-  Boolean(carries ?? subject);
+/** The part of a report that tells the words. Other messages only prepare that: they force an election, for example. */
+function wordsIn(lie: NumberedLie): NumberedLie | [] {
+  const isAboutSlot = ({ name, carries, subject }: LieReportMessage) =>
+    name !== 'REQUEST' && (carries ?? subject);
+  const sent = lie.sent.filter(isAboutSlot);
+  return sent.length > 0 ? { ...lie, sent, instead: lie.instead.filter(isAboutSlot) } : [];
+}
 
-/** The earliest of `told` for each lie in `lying`, if it has one. */
-export function firstLiesOf(
-  lying: readonly Behaviour[],
-  told: readonly NumberedLie[],
-): readonly NumberedLie[] {
-  const firstOf = ({ what, words }: Behaviour) =>
-    told.find((lie) => lie.what === what && (!words || lie.sent.some(isAboutSlot)));
-  return [...new Set(lying.flatMap((behaviour) => firstOf(behaviour) ?? []))];
+/** For each lie of one replica, the first report that has reached a victim. */
+export class FirstLies {
+  reports: readonly NumberedLie[] = [];
+  #lying: readonly Behaviour[] = [];
+
+  /** Adds the reports in `told`. A lie with other words or victims than before is a new lie. */
+  update(lying: readonly Behaviour[], told: readonly NumberedLie[] = []): void {
+    const firstOf = (behaviour: Behaviour) => {
+      const { what, words } = behaviour;
+      const known = this.#lying.some((old) => isSame(old, behaviour)) ? this.reports : [];
+      return [...known, ...(words ? told.flatMap(wordsIn) : told)].find((lie) => lie.what === what);
+    };
+    this.reports = [...new Set(lying.flatMap((behaviour) => firstOf(behaviour) ?? []))];
+    this.#lying = lying;
+  }
 }
 
 /**

@@ -48,6 +48,6 @@ export function wordTellingText(telling: WordTelling, leader: string): string {
     case 'in its turn':
       return `Your replica must wait for its turn as the ${leader}. That turn comes soon.`;
     case 'after an election':
-      return `Your replica must wait until it is elected. Crash the ${leader}, or cut it off.`;
+      return `You are not the ${leader}, so your replica first forces an election, and cheats to win it.`;
   }
 }

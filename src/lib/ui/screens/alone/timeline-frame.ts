@@ -30,7 +30,7 @@ import type { StoreView } from '#ui/cluster/model/store-view.ts';
 import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
-import { firstLiesOf, toldLiesOf } from '#ui/cluster/lies/told-lies.ts';
+import { FirstLies, toldLiesOf } from '#ui/cluster/lies/told-lies.ts';
 
 export interface ReplicaFrame extends ReplicaSettings {
   readonly id: ReplicaId;
@@ -144,7 +144,7 @@ export class ReplicaFrameBuilder {
   #store: StorePublisher | null = null;
   readonly #tallies: MessageTally<unknown>[] = [];
   #lies: ReplicaFrame['lies'] = [];
-  #firstLies: ReplicaFrame['firstLies'] = [];
+  readonly #firstLies = new FirstLies();
   #summaryText = '';
   #hasStepped = false;
 
@@ -180,7 +180,7 @@ export class ReplicaFrameBuilder {
       [numbered],
       unreached.map(({ self }) => self),
     );
-    this.#firstLies = firstLiesOf(lying, [...this.#firstLies, ...told]);
+    this.#firstLies.update(lying, told);
   }
 
   /**
@@ -199,7 +199,7 @@ export class ReplicaFrameBuilder {
     const shown = this.#store?.nextReport(queue.now);
     const entries = shown?.entries.map(([key, value]) => ({ key, value })) ?? [];
     const lying = same?.lying ?? liars.of(id);
-    if (!same) this.#firstLies = firstLiesOf(lying, this.#firstLies);
+    if (!same) this.#firstLies.update(lying);
     return {
       id,
       at: queue.now,
@@ -213,7 +213,7 @@ export class ReplicaFrameBuilder {
       hasLostWrites,
       lying,
       lies: this.#lies,
-      firstLies: this.#firstLies,
+      firstLies: this.#firstLies.reports,
       sent: sumMessageTotals(this.#tallies.map(({ totals }) => totals)),
     };
   }

@@ -112,12 +112,19 @@ export class ProposalIndex {
       const subject = this.#rules?.subjectOf(body);
       if (!subject) continue;
       const key = proposalKey(subject);
-      const report = this.#reportOn(key, liars);
+      const report = this.#reportOn(key, liars) ?? this.#reportElsewhere(subject, liars);
       if (!report || isSame(report, this.#named[key])) continue;
       this.#named = { ...this.#named, [key]: report };
       this.#save(JSON.stringify(this.#named));
     }
     return this.#named;
+  }
+
+  /** A vote may name a batch that nobody proposed for its slot. Its commands are known once another slot has it. */
+  #reportElsewhere({ digest }: ProposalName, liars: readonly MemberId[]): Report | null {
+    const key = [...this.#recent.keys()].find((other) => other.endsWith(` ${digest}`));
+    const report = key === undefined ? null : this.#reportOn(key, liars);
+    return report && { ...report, receivers: [] };
   }
 
   /**

@@ -4,6 +4,7 @@ import { SimulatedRoom, RoomFailure, type RoomSetup } from '../simulated-room.ts
 import type { Person } from '../person.ts';
 import { venues, type VenueName } from '../world/venue.ts';
 import { fuzzActions } from './acts/index.ts';
+import { checkFaces } from './face-check.ts';
 import { checkForecasts } from './forecast-check.ts';
 import { checkFirstLie, findNonVoter } from './first-lie-check.ts';
 import { BoardCheck } from './groups/board-check.ts';
@@ -138,6 +139,7 @@ class Player {
     const recovered = script
       ? await new ScriptCheck(script, this.#oracle, (line) => this.#tell(line)).run()
       : await new RecoveryCheck(this.#room, this.#oracle).run();
+    await checkFaces(this.#room);
     // The crash of a voter may end the view, and so hide from the check of the first lie that a backup has left it.
     const nonVoter = findNonVoter(
       this.#room,

@@ -3,6 +3,7 @@ import { suggestedPartition } from '#ui/cluster/model/partition.ts';
 import { closedTabsNoteOf } from '#app/room/open-in-tab.ts';
 import type { Person } from '../../person.ts';
 import { RoomFailure, type SimulatedRoom } from '../../simulated-room.ts';
+import { checkFaces } from '../face-check.ts';
 import { checkDrawnLies, checkStandingLies, startMenuLie } from '../first-lie-check.ts';
 import { checkForecasts } from '../forecast-check.ts';
 import { checkHeadlines, deadlines } from '../headline-check.ts';
@@ -73,6 +74,7 @@ export const demoFuzzActions = {
     run: () => true,
     async check({ room, oracle }) {
       checkDrawnLies(room);
+      await checkFaces(room);
       await checkStandingLies(room);
       await checkHeadlines(room, oracle, { settleMs: 0 });
       await checkService(room, oracle);

@@ -1,4 +1,5 @@
 /** Every act of the fuzzer, by name. */
+import { checkFaces } from '../face-check.ts';
 import { checkForecasts } from '../forecast-check.ts';
 import { checkHeadlines } from '../headline-check.ts';
 import type { FuzzAction } from './fuzz-action.ts';
@@ -22,6 +23,7 @@ const drawn = {
     run: () => true,
     async check({ room, oracle }) {
       await checkHeadlines(room, oracle);
+      await checkFaces(room);
       // A lesson's faults may be secret, and a liar's harm may not show.
       if (!oracle.isHarmed) await checkForecasts(room, oracle);
     },

@@ -2,6 +2,8 @@
 import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test, vi } from 'vitest';
 import type { FrameSectionKind } from '#runtime/mesh/transport.ts';
+import { valueColour } from '#ui/base/kit/graphics/colours.ts';
+import { facesOf } from '#ui/cluster/model/faces.ts';
 import MessageFloodNote from '#ui/panels/people/MessageFloodNote.svelte';
 import { present } from '../../../setup/present.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
@@ -219,7 +221,7 @@ function forgeTraces(forger: Person): void {
   const cause = { type: 'wake', elapsedTicks: 0 };
   const events = [{ number: huge, at: huge, lamport: huge, cause, effects, elided: 0 }];
   const moment = { incarnation: huge, at: huge, lamport: huge };
-  const summary = { ...known, ...claimed };
+  const summary = { ...known, ...claimed, lastWrite: { key: 'tea', value: 'FALSE' } };
   const batch = { type: 'steps', cluster, ...moment, heard: {}, sent: {}, summary, events };
   const heard = Object.fromEntries(
     Array.from({ length: 6_000 }, (_, i) => [i.toString(36), [1, 1]]),
@@ -258,6 +260,11 @@ test('[T4] false traces spoil only the circle of their sender, until it is remov
       expect(claims.leader).not.toBe(sessionOf(liar).id);
       expect(storeOn(viewer)).toEqual({ tea: 'x' });
       expect(seats.map((seat) => seat.name).sort()).toEqual(['Ana', 'Ben', 'Cleo']);
+      const faces = facesOf(seats).bySeat;
+      const honest = { key: 'tea', word: 'x', colour: valueColour('x'), isBehind: false };
+      expect(seats.map(({ id }) => faces.get(id))).toMatchObject(
+        seats.map((seat) => (seat.name === name ? { word: 'FALSE' } : honest)),
+      );
     }
     await writeKey(room, wall, 'coffee');
     await waitFor(room, 3_000, () => eventsOn(wall).join().includes('put coffee = x'));

@@ -58,10 +58,26 @@ describe.each<[ProtocolName, Picture]>([
   });
 });
 
-test('neither the order of values, nor their keys, nor the other values change a colour', () => {
+test('neither the order of values, nor their keys, nor other sample words change a colour', () => {
   const [soup] = valueLabelsOf([put('soup')], naming);
   const [, , later] = valueLabelsOf([put('pizza'), null, put('soup', 'dinner')], naming);
   expect([soup?.colour, later?.colour]).toEqual([valueColour('soup'), valueColour('soup')]);
+});
+
+test('no two versions of one picture share a colour', () => {
+  const words = [
+    'chili',
+    'red',
+    'blue',
+    'soup',
+    ...Array.from({ length: 12 }, (_, i) => `word ${i}`),
+  ];
+  for (const [i, one] of words.entries()) {
+    for (const other of words.slice(i + 1)) {
+      const [first, second] = valueLabelsOf([put(one), put(other)], naming);
+      expect(first?.colour).not.toBe(second?.colour);
+    }
+  }
 });
 
 test('a long value has the same colour in the state as in a log, which shortens it', () => {

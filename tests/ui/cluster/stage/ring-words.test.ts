@@ -155,10 +155,11 @@ describe('a replica', () => {
     expect([3, 11, 20].map((width) => fittingWordsOf(words, width, 1).length)).toEqual([1, 2, 3]);
   });
 
-  test('shows the word for its era if there is room, and on a wall only if people know it', () => {
+  test('without a store, shows the word for its era if there is room, and on a wall only if people know it', () => {
+    const screen = protocolUiOf('benor');
     const seat = seatFixture(0);
     expect(replicaLookOf(seat, { screen, radius: 3 })).toMatchObject({
-      caption: 'term',
+      caption: screen.terms.era,
       text: '1',
     });
     expect(replicaLookOf(seat, { screen, radius: 1.5 }).caption).toBeUndefined();

@@ -157,8 +157,8 @@
   }
 
   .faded .body {
-    color: var(--ink-soft);
-    background: color-mix(in srgb, var(--fill) 22%, var(--sunken));
+    color: light-dark(var(--ink-soft), var(--ink));
+    background: color-mix(in srgb, var(--fill) 32%, var(--sunken));
     border-color: var(--line-strong);
   }
 

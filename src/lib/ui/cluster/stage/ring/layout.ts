@@ -111,7 +111,7 @@ export function ringLayout(counts: readonly number[], space: RingSpace): RingLay
 /** The largest radius for a replica. Larger ones would look clumsy, and leave no space for messages. */
 function radiusMaxOf(counts: readonly number[], { width, height, em }: RingSpace): number {
   const crowding = Math.min(1, (6 / Math.max(...counts)) ** 0.3);
-  return clamp(0.125 * Math.min(width, height) * crowding, 1.6 * em, 5.5 * em);
+  return clamp(0.115 * Math.min(width, height) * crowding, 1.6 * em, 5.5 * em);
 }
 
 // Panels

@@ -23,12 +23,12 @@ test('two presses convict the liar, and the inspector shows the proof and its mo
   await expect(lies.getByRole('region', { name: 'My lies' })).toContainText('Your replica lies');
   await expectAccessible(page);
 
-  const cards = page.getByRole('region', { name: 'Cluster' }).getByText('signed by Ana');
+  const ring = page.getByRole('region', { name: 'Cluster' });
   await expect(page.getByText(/^What each copy executed in slot \d+$/)).toBeVisible();
   await press(buttonNamed(page, 'Close the picture of the lie'));
-  await expect(cards).toHaveCount(0);
+  await expect(ring).not.toContainText('Ana signed and sent');
   await press(proof.getByRole('button', { name: 'See that moment' }));
-  await expect(cards.first()).toBeVisible();
+  await expect(ring).toContainText('Ana signed and sent');
 });
 
 test('alone, the liar chooses who is told which word, and tells the same lie under PBFT', async ({

@@ -51,9 +51,15 @@ export function createSimulatedTimeControl(
     resume,
     stops() {
       const { violation } = cluster.timeline.observer;
+      // A lie with two words plays on, because its first violation comes before the others have got their words.
+      const hasWords = cluster.timeline.last.replicas.some(({ lying }) =>
+        lying.some(({ words }) => words),
+      );
       // Also stop at the violation, unless the scenario has a stop there or later, whose caption describes it.
       const all =
-        violation && cluster.stops.every(({ at }) => at < violation.at) ? [violation] : [];
+        violation && !hasWords && cluster.stops.every(({ at }) => at < violation.at)
+          ? [violation]
+          : [];
       return [...cluster.stops, ...all].map(({ at }) => at);
     },
     goOn(to) {

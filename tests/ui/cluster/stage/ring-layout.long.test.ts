@@ -223,7 +223,7 @@ describe('a lie', () => {
   test('is put into words', () => {
     const nameOf = (id: string) => ['Ana', 'Ben', 'Cleo', 'Dan'][parseInt(id, 16)] ?? '?';
     expect(describeDrawnLie(halves, nameOf)).toBe(
-      'For slot 7, Ana signed and sent “lunch = rice” to Ben and Dan, and “lunch = pasta” to Cleo. Ben and Cleo compared them.',
+      'For slot 7, Ana signed and sent “rice” to Ben and Dan, and “pasta” to Cleo. Ben and Cleo compared them.',
     );
   });
 });

@@ -78,12 +78,15 @@ export function lieLayoutOf(lie: DrawnLie, stage: LieStage): LieLayout | null {
   if (!liar) return null;
   const placesOf = (ids: readonly ReplicaId[]): Point[] =>
     ids.flatMap((id) => stage.placeOf.get(id) ?? []);
-  const perVersion = lie.versions.slice(0, cardsMax).map((version) => ({
+  const whole = lie.versions.slice(0, cardsMax).map((version) => ({
     version,
     text: briefTextOf(version),
     to: placesOf(version.to.filter((id) => id !== lie.liar)),
     box: null,
   }));
+  // A word for `lunch` stands alone, also if its batch has more commands.
+  const hasOnlyWords = whole.every(({ version, text }) => text !== version.text);
+  const perVersion = hasOnlyWords ? shortened(whole) : whole;
   const perReceiver = perVersion.flatMap((card) =>
     card.to.length > 1 ? card.to.map((place) => ({ ...card, to: [place] })) : card,
   );

@@ -1,9 +1,10 @@
 /** What the headline says on each screen, and that it is true: fuzzer/headline-check.ts reads the cores, and writes. */
 import { describe, expect, test } from 'vitest';
 import { pbftLie } from '#protocols/pbft/faults/lie-ids.ts';
-import { hasLog, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { leadershipOf } from '#ui/cluster/headline/claims.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
+import { logProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
@@ -275,7 +276,7 @@ test.each(protocols)(
     ),
 );
 
-test.each(protocolRows(protocolNames.filter((name) => hasLog(protocolNamed(name)))))(
+test.each(protocolRows(logProtocols))(
   '%s: lossy links hide neither a crash nor a standstill',
   (protocol) =>
     inOrderedRoom({ protocol, keepWriting: true }, async (room, [ana, ben, cleo, dan]) => {

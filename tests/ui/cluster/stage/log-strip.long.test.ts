@@ -1,8 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
-import {
-  hasLog,
-  protocolNamed,
+import { protocolNamed,
   protocolNames,
   type RoomProtocolName,
 } from '#protocols/registry.ts';
@@ -18,6 +16,7 @@ import {
 import { replicaLookOf } from '#ui/cluster/stage/ring/seat-look.ts';
 import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { machineViewsOf } from '#ui/screens/alone/simulated-picture.ts';
+import { logProtocols } from '../../../protocols/fixtures/harnesses.ts';
 import { present } from '../../../setup/present.ts';
 import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
 import { linkFaultFixture, seatFixture, summaryFixture, testMemberId } from '../model/fixtures.ts';
@@ -141,7 +140,7 @@ describe('with a log', () => {
     ]);
   });
 
-  describe.each(protocolNames.filter((name) => hasLog(protocolNamed(name))))('%s', (name) => {
+  describe.each(logProtocols)('%s', (name) => {
     /** Ana and Ben have `a`, and Cleo has `log`. */
     const cardWith = (log: string, ana: Partial<SeatView>, ben: Partial<SeatView> = {}) => {
       const seats = [replica(0, 'a!', ana), replica(1, 'a!', ben), replica(2, log), replica(3, '')];

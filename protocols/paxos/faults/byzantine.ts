@@ -45,7 +45,12 @@ const stepsPerOutbid = 4;
 
 const protocolLies: readonly LieKind[] = [
   defineLie(
-    { id: paxosLie.breakPromise, attacks: 'votes', title: 'Break your promise', waitsFor: 'election' },
+    {
+      id: paxosLie.breakPromise,
+      attacks: 'votes',
+      title: 'Break your promise',
+      waitsFor: 'election',
+    },
     'An old ballot and a new one both choose a value.',
     (behaviour, liar) => {
       const victims = victimsOf(behaviour, liar);
@@ -61,14 +66,24 @@ const protocolLies: readonly LieKind[] = [
     },
   ),
   defineLie(
-    { id: paxosLie.hideVotes, attacks: 'elections', title: 'Hide what you have accepted', waitsFor: 'election' },
+    {
+      id: paxosLie.hideVotes,
+      attacks: 'elections',
+      title: 'Hide what you have accepted',
+      waitsFor: 'election',
+    },
     'The next proposer overwrites a chosen value.',
     rewriteMessages((message) =>
       message.type === 'Promise' ? { ...message, count: 0, votes: [] } : message,
     ),
   ),
   defineLie(
-    { id: paxosLie.forgeVote, attacks: 'elections', title: 'Report a vote that never was', waitsFor: 'election' },
+    {
+      id: paxosLie.forgeVote,
+      attacks: 'elections',
+      title: 'Report a vote that never was',
+      waitsFor: 'election',
+    },
     'The proposer must take it, so a command that nobody sent is chosen.',
     rewriteMessages((message, state) => {
       if (message.type !== 'Promise') return message;
@@ -119,7 +134,12 @@ const protocolLies: readonly LieKind[] = [
     },
   ),
   defineLie(
-    { id: paxosLie.outbidAll, attacks: 'elections', title: 'Outbid every ballot', waitsFor: 'message' },
+    {
+      id: paxosLie.outbidAll,
+      attacks: 'elections',
+      title: 'Outbid every ballot',
+      waitsFor: 'message',
+    },
     'Nothing wrong is chosen, but little or nothing else.',
     (behaviour, liar) => {
       const { state, voters, self } = liar;

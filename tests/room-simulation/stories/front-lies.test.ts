@@ -23,6 +23,8 @@ interface Cast {
   readonly before: { readonly term: number; readonly commitIndex: number };
 }
 
+const hasNewTerm = ({ other, before }: Cast): boolean => replicaSummaryOf(other).term > before.term;
+
 /** What the liar reads, and what is then true of an honest replica. */
 const results = {
   conviction: {
@@ -31,7 +33,12 @@ const results = {
   },
   election: {
     words: /(Nobody leads|leads|You lead) now\./,
-    isTrue: ({ other, before }: Cast) => replicaSummaryOf(other).term > before.term,
+    isTrue: hasNewTerm,
+  },
+  // A false leader that lacks a committed entry also makes its victims stop.
+  'election or harm': {
+    words: /(Nobody leads|leads|You lead) now\.|detected false data/,
+    isTrue: hasNewTerm,
   },
   'no harm': {
     words: /^You [^.]*\. The others go on\./,
@@ -43,7 +50,7 @@ const rows = [
   ['raft', 'leader', 1, 'election'],
   ['raft', 'leader', 2, 'election'],
   ['raft', 'follower', 1, 'election'],
-  ['raft', 'follower', 2, 'election'],
+  ['raft', 'follower', 2, 'election or harm'],
   ['pbft', 'leader', 1, 'conviction'],
   ['pbft', 'leader', 2, 'election'],
   ['pbft', 'follower', 1, 'conviction'],

@@ -440,7 +440,8 @@ describe.each(roomProtocolNames)('%s', (protocol) => {
 
   test('no other fault hides a crash', () => {
     const texts = faults.flatMap((fault) =>
-      [0, 1, 2].flatMap((self) =>
+      // A screen that has cut its link to Kim cannot know of the crash.
+      (fault.faults ? [2] : [0, 1, 2]).flatMap((self) =>
         [0, 1].map((place) => {
           const changes = [fault, {}, {}, {}, {}, {}, {}].toSpliced(place, 0, {
             ...crashed,

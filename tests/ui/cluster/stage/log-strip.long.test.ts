@@ -1,9 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
-import { protocolNamed,
-  protocolNames,
-  type RoomProtocolName,
-} from '#protocols/registry.ts';
+import { protocolNamed, protocolNames, type RoomProtocolName } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';

@@ -7,7 +7,7 @@ import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { hasLeadersInARow, leadersInARowOf, leadershipOf } from './claims.ts';
-import { type HeadlineLine, titleText } from './line.ts';
+import { type HeadlineLine, wordsOf } from './line.ts';
 import {
   absencePredicates,
   absenceSentences,
@@ -216,7 +216,9 @@ export const isStuckWithQuorum = (situation: Situation): boolean =>
 
 /** The headline for a standstill that a lack of replicas does not explain. The reminders name the faults. */
 export function standstillLine(situation: Situation): HeadlineLine | null {
-  if (!isStuckWithQuorum(situation)) return null;
+  // Without enough leaders in a row, the headline of the absence explains more.
+  if (!isStuckWithQuorum(situation) || !hasLeadersInARow(situation.picture, situation.up))
+    return null;
   const lying = situation.up.filter(({ liar }) => liar === 'declared');
   return {
     topic: 'standstill',
@@ -243,7 +245,7 @@ export function electionLine(situation: Situation): HeadlineLine | null {
     const loyal = up.filter((seat) => seat !== you && seat.summary?.leader === former.id);
     const isCut = faultyLinks.some(({ a, b }) => a === former.id || b === former.id);
     const reason = sentences(
-      isCut ? 'A link is faulty.' : 'It may be slow, gone or cut off.',
+      isCut ? linksSentence(situation) : 'It may be slow, gone or cut off.',
       loyal.length > 0
         ? `${clause(situation, loyal, ['still follows', 'still follow'])} it.`
         : electionSentence(situation),
@@ -327,7 +329,7 @@ function departedOf(situation: Situation): readonly SeatView[] {
 
 /** Names the replicas that have left, unless `line` names them already. */
 export function departureSentence(situation: Situation, line: HeadlineLine): string {
-  const text = `${titleText(line)} ${line.reason}`;
+  const text = wordsOf(line);
   const isNamed = (seats: readonly SeatView[]): boolean =>
     absenceSentences(situation, seats).every((sentence) => text.includes(sentence));
   const departed = departedOf(situation);
@@ -423,10 +425,11 @@ export function deviceLine(situation: Situation): HeadlineLine | null {
 }
 
 /** Names a faulty link, a slow disk or a wrong clock, if a quorum takes part and may not commit because of it. */
-export function hindranceSentence(situation: Situation, { topic }: HeadlineLine): string {
+export function hindranceSentence(situation: Situation, line: HeadlineLine): string {
   if (situation.claims.canCommit.length > 0 || !reachesQuorum(situation)) return '';
-  const links = topic === 'links' ? '' : linksSentence(situation);
-  if (links !== '' || topic === 'device') return links;
+  const links = linksSentence(situation);
+  if (!wordsOf(line).includes(links)) return links;
+  if (line.topic === 'device') return '';
   for (const seat of situation.voters) {
     const fault = !whyAway(situation, seat) && speedFaultOf(seat);
     if (fault) return deviceFaultSentence(situation, seat, fault);

@@ -50,3 +50,6 @@ export interface HeadlineRemedy {
 }
 
 export const titleText = ({ title }: Pick<HeadlineLine, 'title'>): string => title.join(' ').trim();
+
+/** The title and the reason. */
+export const wordsOf = (line: HeadlineLine): string => `${titleText(line)} ${line.reason}`;

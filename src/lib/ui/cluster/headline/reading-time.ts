@@ -5,7 +5,7 @@
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import type { Headline } from './headline.ts';
-import { type HeadlineTopic, titleText } from './line.ts';
+import { type HeadlineTopic, wordsOf } from './line.ts';
 
 /** The assumed reading speed: about 250 words a minute. All times here are in ms. */
 const msPerCharacter = 40;
@@ -25,7 +25,6 @@ const urgent: readonly HeadlineTopic[] = [
 /** Topics that carry no important news, so their headlines may be replaced early. */
 const fleeting: readonly HeadlineTopic[] = ['starting', 'calm'];
 
-const wordsOf = (headline: Headline): string => `${titleText(headline)} ${headline.reason}`;
 const buttonsOf = ({ offer, needsNewCluster, blamed = [] }: Headline) => [
   offer,
   needsNewCluster,

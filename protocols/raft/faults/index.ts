@@ -35,11 +35,10 @@ export const raftHarness = harnessOf(raft, {
     raftLie.equivocate,
     raftLie.doubleVote,
     raftLie.ackWithoutStoring,
-    raftLie.poseAsLeader,
     raftLie.overstateLog,
     ...featuredLieIds,
   ],
-  defaultLies: { leader: raftLie.poseAsLeader, other: raftLie.poseAsLeader },
+  defaultLies: { leader: raftLie.twoWords, other: raftLie.twoWords },
   createChecker: (diskOf) => new ClusterInvariants(diskOf),
   milestoneOf,
 });

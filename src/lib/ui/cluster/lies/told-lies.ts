@@ -35,23 +35,29 @@ export function toldLiesOf(
     .map((lie) => ({ ...lie, sent: lie.sent.map(narrow), instead: lie.instead.map(narrow) }));
 }
 
+/** Other messages only prepare a lie with words: they force an election, or wait for a turn. */
+const isAboutSlot = ({ carries, subject }: LieReportMessage): boolean =>
+  Boolean(carries ?? subject);
+
 /** The earliest of `told` for each lie in `lying`, if it has one. */
 export function firstLiesOf(
   lying: readonly Behaviour[],
   told: readonly NumberedLie[],
 ): readonly NumberedLie[] {
-  return [...new Set(lying.flatMap(({ what }) => told.find((lie) => lie.what === what) ?? []))];
+  const firstOf = ({ what, words }: Behaviour) =>
+    told.find((lie) => lie.what === what && (!words || lie.sent.some(isAboutSlot)));
+  return [...new Set(lying.flatMap((behaviour) => firstOf(behaviour) ?? []))];
 }
 
 /**
- * Takes the replicas that are away out of an unproven lie; `null` if none is left. A screen notices a dead tab only after
+ * Takes the replicas that are away out of a private lie; `null` if none is left. A screen notices a dead tab only after
  * seconds, so these replicas may never have got the lie.
  */
 export function withoutAbsentReceivers(
   lie: DrawnLie | null,
   seats: readonly SeatView[],
 ): DrawnLie | null {
-  if (!lie || lie.isProven) return lie;
+  if (!lie?.isPrivate) return lie;
   const unreached = unreachedFrom(lie.liar, seats);
   const versions = lie.versions
     .map((version) => ({ ...version, to: version.to.filter((id) => !unreached.includes(id)) }))

@@ -68,9 +68,10 @@ function variantHarness(
     scenarios: scenarios.filter(({ script }) => script.protocol === protocol.name),
     behaviours: hotStuffBehaviours(firstVote),
     featuredLies: [
-      hotStuffLie.voteTwice,
       genericLie.silentToAll,
       hotStuffLie.equivocate,
+      // Not in front: a proposer sends no vote, and one of four replicas may propose every write.
+      hotStuffLie.voteTwice,
       hotStuffLie.voteForBoth,
       hotStuffLie.proposeToSome,
       hotStuffLie.voteAgainstLock,

@@ -55,8 +55,8 @@ const rows = [
   ['pbft', 'leader', 2, 'election'],
   ['pbft', 'follower', 1, 'conviction'],
   ['pbft', 'follower', 2, 'no harm'],
-  ['hotstuff', 'leader', 1, 'conviction'],
-  ['hotstuff', 'leader', 2, 'no harm'],
+  ['hotstuff', 'leader', 1, 'no harm'],
+  ['hotstuff', 'leader', 2, 'conviction'],
   ['hotstuff', 'follower', 1, 'no harm'],
   ['hotstuff', 'follower', 2, 'conviction'],
 ] as const;

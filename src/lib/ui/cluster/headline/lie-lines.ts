@@ -267,10 +267,10 @@ export function ownLieLine(situation: Situation): HeadlineLine | null {
     const isAlone = leftAloneOf(situation).includes(you);
     const reason = sentences(
       liar.isTold && leadershipSentence(situation),
+      room?.writing !== 'on' && liar.press,
       liar.doing.replace(/^You/, 'Then you'),
       absenceSentences(situation, situation.voters)[0],
       isAlone && 'Only you have left this view. You vote again when the others leave it too.',
-      room?.writing !== 'on' && liar.press,
     );
     return { ...line, title: [wait], reason, why: isAlone ? whys.leftAlone : why };
   }

@@ -66,7 +66,7 @@ function othersOf(situation: Situation, away: readonly SeatView[]) {
     return { outcome, reason: successionSentence(situation, leader) };
   }
   if (!hasLeadersInARow(picture, situation.up)) {
-    const reason = `A commit also needs ${leadersInARowOf(picture)} working leaders in a row, and they lead in a fixed order.`;
+    const reason = `A commit also needs ${leadersInARowOf(picture)} leaders in a row, and they lead in a fixed order.`;
     return { outcome: 'A quorum is left, but it is not enough.', reason };
   }
   const isTurnMissed = leadershipOf(protocol) === 'rotating' && away.some(isVotingSeat);

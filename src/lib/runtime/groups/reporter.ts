@@ -6,7 +6,7 @@ import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { GroupReplicaReport, GroupReport } from '#runtime/hall/group-messages.ts';
 import { ClusterObserver } from './observer.ts';
 
-/** A replica counts as committing if it has committed within this many turns of the room's automatic writes. */
+/** A replica counts as committing if it has committed within this many turns of the room's automatic writes, rests aside. */
 const recentTurns = 4;
 
 export class GroupReporter {
@@ -75,7 +75,7 @@ function replicaReportOf(member: ScreenSession, observer: ClusterObserver): Grou
   const { setting, enteredAt } = observer.run;
   const { voters, timing } = setting;
   const leader = observer.summaryOf(member.id)?.leader;
-  const recently = member.clock.now() - recentTurns * turnMsOf(timing);
+  const recently = member.writer.startOfLast(recentTurns * turnMsOf(timing));
   const commits = observer.hasCommittedSince(member.id, recently);
   const condition = conditionOf(member, observer);
   const isNew = condition === 'running' && !commits && enteredAt > recently;

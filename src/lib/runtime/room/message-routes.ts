@@ -43,7 +43,7 @@ export function messageRoutesOf(
     faults: (from, message) => session.reporter.onFaults(from, message),
     stepped: () => session.freeze.prolong(),
     lookBack: (from, order) => emit({ ...order, from }),
-    active: (_from, message) => session.writer.idle.onMessage(message),
+    active: (from, message) => session.writer.onActive(from, message),
     fileClaim: (from, message) => session.files.onMessage(from, message),
     sampleOrder: (from, message) => session.files.onMessage(from, message),
     fileOffer: (from, message) => session.files.onMessage(from, message),

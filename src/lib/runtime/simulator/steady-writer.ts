@@ -4,9 +4,10 @@
  * long the run is.
  */
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import type { Command } from '#protocols/shared/contract/service/commands.ts';
+import { commandSpecOf, isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
+import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { sampleMenu, type SampleItem } from '#runtime/controls/sample-commands.ts';
+import { automaticWrite, restMsAfter } from '#runtime/controls/sample-commands.ts';
 import { injectScriptStep } from './faults/inject.ts';
 import { SeededRandom } from './random.ts';
 import type { Simulation } from './simulation.ts';
@@ -14,13 +15,31 @@ import type { Simulation } from './simulation.ts';
 /** How often the writer checks whether its pause is over. */
 const pollTicks = 250;
 
+/** The steps of a person's faults and repairs. A fault often shows only with the next write, so they end a rest. */
+const faultSteps: readonly ScriptStep['type'][] = [
+  'turn',
+  'crash',
+  'restart',
+  'lose',
+  'pause',
+  'wake',
+  'link',
+  'cut',
+  'clock',
+  'disk',
+];
+
 export class SteadyWriter {
   /** The client that writes; `null` until a step has named one. */
   client: number | null = null;
   /** The pause after each answer; `null` while the writer is stopped. */
   #pauseTicks: Ticks | null = null;
   /** How long the writer has been idle. Time during a freeze does not count. */
-  #restedTicks: Ticks = 0;
+  #idleTicks: Ticks = 0;
+  /** What is left of the rest after a person's write or lie. It also stands still during a freeze. */
+  #restTicks: Ticks = 0;
+  /** The value that was last sent for `lunch`, by anybody. */
+  #lunch: string | null = null;
   #isPollScheduled = false;
   #writes = 0;
   readonly #simulation: Simulation;
@@ -39,8 +58,22 @@ export class SteadyWriter {
   set({ client, pauseTicks }: Extract<ScriptStep, { type: 'writer' }>): void {
     this.client = client;
     this.#pauseTicks = pauseTicks;
-    this.#restedTicks = pauseTicks ?? 0;
+    this.#idleTicks = pauseTicks ?? 0;
+    this.#restTicks = 0;
     this.#schedulePoll();
+  }
+
+  /** Rests after a person's write or a lie with two words, so that its result stays in sight. */
+  onStep(step: ScriptStep): void {
+    const { timing } = this.#simulation;
+    if (step.type === 'request') {
+      const { command } = step;
+      if (isAdminCommand(command) || commandSpecOf(command.op).isReadOnly) return;
+      if (command.op === 'put' && command.key === lunchKey) this.#lunch = command.value;
+      this.#restTicks = restMsAfter('write', timing);
+    } else if (step.type === 'turn' && step.behaviour?.words) {
+      this.#restTicks = restMsAfter('lie', timing);
+    } else if (faultSteps.includes(step.type)) this.#restTicks = 0;
   }
 
   /** Stops writing. A command that is already in flight still gets its answer. */
@@ -66,11 +99,12 @@ export class SteadyWriter {
     const { instances } = options.harness.protocol;
     const asking = instances ? this.#machinesWithoutInput() : [];
     const isFree = instances ? asking.length > 0 : !clients.isWaiting(this.client);
-    this.#restedTicks = isFree ? this.#restedTicks + pollTicks : 0;
-    if (this.#restedTicks <= this.#pauseTicks) return false;
-    this.#restedTicks = 0;
+    this.#idleTicks = isFree ? this.#idleTicks + pollTicks : 0;
+    this.#restTicks = Math.max(0, this.#restTicks - pollTicks);
+    if (this.#idleTicks <= this.#pauseTicks || this.#restTicks > 0) return false;
+    this.#idleTicks = 0;
     if (instances) for (const machine of asking) this.#proposeInput(machine);
-    else clients.ask(this.client, this.#nextCommand());
+    else this.#write(this.client);
     return true;
   }
 
@@ -91,10 +125,9 @@ export class SteadyWriter {
     });
   }
 
-  #nextCommand(): Command {
-    const number = this.#writes++;
-    const { key, values } = sampleMenu[number % sampleMenu.length] as SampleItem;
-    const value = values[Math.floor(number / sampleMenu.length) % values.length] as string;
-    return { op: 'put', key, value };
+  #write(client: number): void {
+    const command = automaticWrite(this.#writes++, this.#lunch);
+    this.#lunch = command.value;
+    this.#simulation.clients.ask(client, command);
   }
 }

@@ -91,7 +91,7 @@ function writingIn({ roomConfig, run, freeze }: RoomSession): ReturnType<HostedR
 function submit(session: RoomSession, put: HallPut, writer: MemberId): number {
   const { id, run, moderation } = session;
   if (!run) throw new Error('The hall writes only while an epoch runs.');
-  session.writer.idle.noteKey(put.key);
+  session.writer.idle.note('write');
   moderation.writers.recordProxied(put.key, 'key', { writer, reporter: id });
   moderation.writers.recordProxied(put.value, 'value', { writer, reporter: id });
   return run.submit({ op: 'put', ...put });

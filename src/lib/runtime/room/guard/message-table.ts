@@ -60,7 +60,7 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   declared: { from: seats, kB: 32, rate: [8, 50], travels: 'newest' },
   stepped: { from: all, kB: 0.1, rate: [30, 3], travels: 'to all' },
   lookBack: { from: facilitators, kB: 0.2, rate: [10, 2], travels: 'to all' },
-  // An honest tab sends at most six of these in five seconds, and six over each new link.
+  // An honest tab sends one of these for a press, at most two a second for a slider, and five over each new link.
   active: { from: all, kB: 0.1, rate: [8, 1], travels: 'newest' },
 
   // Traces. `detailWanted` follows a user's button press. A screen asks for a keyframe at most once a second.

@@ -1,44 +1,63 @@
 /**
- * When a person in the room last did something, and which of the room's own keys people use. Each tab announces its own
- * person's actions. A message names an age and no time, because the clocks of devices differ.
+ * When a person in the room last did something, and what kind of thing. Each tab announces its own person's actions.
+ * A message names an age and no time, because the clocks of devices differ.
  *
- * Any member may send it. A false one keeps the room writing, or makes it write fewer keys or give no inputs.
+ * Any member may send it. A false one keeps the room writing, begins or ends a short rest, or makes it give no inputs.
  */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import { commandSpecOf } from '#protocols/shared/contract/service/commands.ts';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
-import { sampleKeys } from '#runtime/controls/sample-commands.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 
 /** The room's automatic writes pause when nobody has done anything for this long. */
 export const restAfterMs = 120_000;
 /** An action is not announced if one on the same subject was announced within this time. */
 export const announceEveryMs = 5_000;
+/** The same for an action that begins or ends a short rest, if no other such action came between. */
+const repeatEveryMs = 500;
 
-/** The kind of a user's action: `anything`, an `input` under a protocol without a log, or the use of a sample key. */
-const subjectSchema = v.picklist(['anything', 'input', ...sampleKeys]);
+/**
+ * The kind of a user's action. An `input` belongs to a protocol without a log, and a `lie` has two words. A `fault` is
+ * any other change to a replica, a repair too.
+ */
+const subjectSchema = v.picklist(['anything', 'input', 'write', 'lie', 'fault']);
 type Subject = v.InferOutput<typeof subjectSchema>;
+
+function subjectOf(action: ReplicaAction): Subject {
+  switch (action.type) {
+    case 'send':
+      return commandSpecOf(action.command.op).isReadOnly ? 'anything' : 'write';
+    case 'operate':
+      return action.operation.type === 'propose' ? 'input' : 'anything';
+    case 'behave':
+      return action.behaviours.at(-1)?.words ? 'lie' : 'fault';
+    default:
+      return 'fault';
+  }
+}
 
 export const activeSchema = v.strictObject({
   type: v.literal('active'),
   subject: subjectSchema,
   agoMs: integerSchema,
 });
-type ActiveMessage = v.InferOutput<typeof activeSchema>;
+export type ActiveMessage = v.InferOutput<typeof activeSchema>;
 
 export interface IdleTrackerOptions {
   readonly clock: Pick<Clock, 'now'>;
   readonly broadcast: (message: ActiveMessage) => void;
   /** While this is true, actions are ignored, because their timing could reveal a secret role in a lesson. */
   readonly isSecret: () => boolean;
-  /** Called after each action that this tab learns of. */
-  readonly changed: () => void;
+  /** Called after each action that this tab learns of, with its time. */
+  readonly onAction: (subject: Subject, at: number) => void;
 }
 
 export class IdleTracker {
   readonly #options: IdleTrackerOptions;
   /** The last action on each subject, by this tab's clock. */
   readonly #lastAt = new Map<Subject, number>();
+  #lastSubject: Subject = 'anything';
 
   /** Entering the room counts as an action. {@link catchUpMessages} tells the others. */
   constructor(options: IdleTrackerOptions) {
@@ -53,18 +72,13 @@ export class IdleTracker {
 
   /** Records and announces a user action in this tab. It is rate-limited, so it may be called for every keystroke. */
   note(subject: Subject = 'anything'): void {
-    if (this.#ageMs(subject) >= announceEveryMs) this.announce(subject);
-  }
-
-  /** A person has sent a command with this key. */
-  noteKey(key: string): void {
-    this.note(sampleKeys.find((sample) => sample === key));
+    const isUrgent = subject !== 'anything' && subject !== 'input';
+    const waitMs = subject === this.#lastSubject ? repeatEveryMs : 0;
+    if (this.#ageMs(subject) >= (isUrgent ? waitMs : announceEveryMs)) this.announce(subject);
   }
 
   noteAction(action: ReplicaAction): void {
-    if (action.type === 'send' && 'key' in action.command) this.noteKey(action.command.key);
-    else if (action.type === 'operate' && action.operation.type === 'propose') this.note('input');
-    else this.note();
+    this.note(subjectOf(action));
   }
 
   /** Like {@link note}, but without its rate limit. */
@@ -80,7 +94,8 @@ export class IdleTracker {
     for (const one of [subject, 'anything'] as const) {
       if (agoMs < this.#ageMs(one)) this.#lastAt.set(one, at);
     }
-    this.#options.changed();
+    this.#lastSubject = subject;
+    this.#options.onAction(subject, at);
   }
 
   /** The recent user actions with their ages, to send to a member who connects later. */

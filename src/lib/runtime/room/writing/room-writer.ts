@@ -4,11 +4,12 @@
  * see at about the same time: the start of the cluster, the end of an idle period, a partition or a lie. A tab that
  * counts differently, as after a reload, makes the writes less even but not more frequent.
  */
-import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { policySignerOf } from '#signaling/rules/signed-policy.ts';
-import { isSampleText } from '#runtime/controls/sample-commands.ts';
+import { automaticWrite } from '#runtime/controls/sample-commands.ts';
 import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { RoomConfigUpdate } from '../config/config-store.ts';
@@ -16,8 +17,9 @@ import type { EpochRun } from '../epoch/epoch-run.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionEvent } from '../session-events.ts';
 import { reportIntervalMs } from '../status-reports.ts';
-import { IdleTracker } from './idle-tracker.ts';
-import { commandOfTurn, turnMsOf, writersOfTurn } from './turns.ts';
+import { type ActiveMessage, IdleTracker } from './idle-tracker.ts';
+import { ShortRest } from './short-rest.ts';
+import { turnMsOf, writersOfTurn } from './turns.ts';
 
 /** The state of automatic writing. `resting`: enabled, but everybody is idle. `off`: disabled or blocked. */
 export type WritingState = 'on' | 'resting' | 'off';
@@ -42,8 +44,12 @@ interface WriterEpoch {
   /** When each replica last reported that it runs. One that has not reported yet counts from `begunAt`. */
   readonly ranAt: Map<ReplicaId, number>;
   readonly begunAt: number;
-  /** The last known values of the sample keys. They are kept across a restart, when the store is empty at first. */
-  readonly values: Map<string, string>;
+  /** The turns go on during a short rest, so that all tabs still count alike after it. */
+  readonly rest: ShortRest;
+  /** The last reported store of this tab's replica. */
+  entries: Extract<SessionEvent, { type: 'store' }>['entries'];
+  /** How many other replicas had a link to this tab at the last tick. */
+  linked: number;
   /** Whether this tab's replica has run. */
   hasStarted: boolean;
   /** The id of this writer's command that has no answer yet. */
@@ -72,12 +78,12 @@ export class RoomWriter {
       clock: session.clock,
       broadcast: (message) => session.router.broadcast(message),
       isSecret: () => session.isSecret,
-      changed: () => this.tick(),
+      onAction: (subject, at) => this.#onAction(subject, at),
     });
     session.listen((event) => this.#onEvent(event));
   }
 
-  /** The state of automatic writing. It stays `on` during a freeze and an epoch change, although nothing is written. */
+  /** The state of automatic writing. It stays `on` during a short rest, a freeze and an epoch change, although nothing is written. */
   get state(): WritingState {
     if (!this.#session.roomConfig?.keepWriting || this.blocker) return 'off';
     return this.idle.isRecent('anything') ? 'on' : 'resting';
@@ -92,12 +98,24 @@ export class RoomWriter {
 
   /** Starts or stops the turns. To be called every second or two: a resting writer has no timer of its own. */
   tick(): void {
+    if (this.#epoch) this.#watchLinks(this.#epoch);
     if (!this.#takesTurns) this.#stopTurns();
     else if (!this.#turns) this.#restartTurns();
     const { state } = this;
     if (state === this.#notifiedState) return;
     this.#notifiedState = state;
     this.#changed();
+  }
+
+  /** A member has announced an action. Only a seat can lie, so only a seat gets the longer rest. */
+  onActive(from: MemberId, message: ActiveMessage): void {
+    const isSeat = this.#epoch?.run.membership.members.includes(from);
+    if (isSeat || message.subject !== 'lie') this.idle.onMessage(message);
+  }
+
+  /** When the last `ms` of writing began. A short rest does not count, because nothing is committed in it. */
+  startOfLast(ms: number): number {
+    return this.#epoch?.rest.startOfLast(ms, this.#now) ?? this.#now - ms;
   }
 
   close(): void {
@@ -134,12 +152,37 @@ export class RoomWriter {
     }
   }
 
+  #onAction(subject: ActiveMessage['subject'], at: number): void {
+    if (subject === 'write' || subject === 'lie') this.#epoch?.rest.begin(subject, at);
+    if (subject === 'fault') this.#endRest(at);
+    this.tick();
+  }
+
+  /** A fault often shows only with the next write, so that write comes at once. */
+  #endRest(at: number): void {
+    const rest = this.#epoch?.rest;
+    const wasOn = rest?.isOn(this.#now);
+    rest?.end(at);
+    if (wasOn && !rest?.isOn(this.#now)) this.#restartTurns();
+  }
+
+  /** A tab that is closed announces nothing, so a lost link counts as a fault. */
+  #watchLinks(epoch: WriterEpoch): void {
+    const { links } = this.#session;
+    const linked = epoch.run.membership.members.filter((one) => links.isUp(one)).length;
+    if (linked < epoch.linked) this.#endRest(this.#now);
+    epoch.linked = linked;
+  }
+
   #onRoomConfig({ roomConfig, before, policy }: RoomConfigUpdate): void {
     const { id, clock } = this.#session;
     this.#knowsRoom = true;
     if (policySignerOf(policy) === id) this.idle.note();
     // Write soon after a partition, so that the side without a quorum gets a command before its leader steps down.
-    if (before && !isSame(before.partition, roomConfig.partition)) this.#restartTurns();
+    if (before && !isSame(before.partition, roomConfig.partition)) {
+      this.#endRest(this.#now);
+      this.#restartTurns();
+    }
     // With relays, a newcomer has links to only a few members, so announce its arrival again over the relay tree.
     if (!before && roomConfig.relayed)
       clock.setTimeout(() => this.idle.announce('anything'), reportIntervalMs);
@@ -155,7 +198,9 @@ export class RoomWriter {
       limiter: new RateLimiter(2 * turnMs),
       ranAt: new Map(),
       begunAt: this.#now,
-      values: new Map(),
+      rest: new ShortRest(run.setting.timing),
+      entries: [],
+      linked: 0,
       hasStarted: false,
       outstanding: null,
       wanted: null,
@@ -171,8 +216,9 @@ export class RoomWriter {
       epoch.ranAt.set(event.from, isRunning ? this.#now : -Infinity);
       epoch.hasStarted ||= isRunning && event.from === id;
     }
-    if (event.type === 'store' && event.from === id) {
-      for (const [key, value] of event.entries) if (isSampleText(key)) epoch.values.set(key, value);
+    if (event.type === 'store' && event.from === id && !isSame(event.entries, epoch.entries)) {
+      epoch.entries = event.entries;
+      epoch.rest.noteChange();
     }
     if (event.type === 'steps' && event.from === id) {
       const open = event.batch.summary.instances?.open;
@@ -208,7 +254,7 @@ export class RoomWriter {
     const isRunning = this.#session.machine?.condition === 'running';
     if (!this.#takesTurns || !isRunning || this.#now < epoch.readyAt) return;
     if (protocolNamed(epoch.run.setting.protocol).instances) this.#giveInput(epoch);
-    else this.#write(epoch, turn);
+    else if (!epoch.rest.isOn(this.#now)) this.#write(epoch, turn);
   }
 
   #write(epoch: WriterEpoch, turn: number): void {
@@ -219,11 +265,9 @@ export class RoomWriter {
     const place = writersOfTurn(replicas, turn, hasLiar ? 2 : 1).indexOf(id);
     if (place < 0 || epoch.outstanding !== null) return;
     if (!epoch.limiter.trySpend(epoch.turnMs, this.#now)) return;
-    const command = commandOfTurn(turn, place, {
-      valueOf: (key) => epoch.values.get(key),
-      isUsed: (key) => this.idle.isRecent(key),
-    });
-    epoch.outstanding = epoch.run.submit(command);
+    const lunch = epoch.entries.find(([key]) => key === lunchKey)?.[1] ?? null;
+    // The second writer is two words ahead, because the first may skip one.
+    epoch.outstanding = epoch.run.submit(automaticWrite(turn + 2 * place, lunch));
   }
 
   /** The reachable replicas, which take turns to write with this one. Each side of a partition has its own turns. */

@@ -8,6 +8,7 @@ import type { Simulation } from '../simulation.ts';
 export function injectScriptStep(simulation: Simulation, step: ScriptStep): void {
   const { network, clients, texts, counts, idOf } = simulation;
   network.isFlowing = false;
+  simulation.writer.onStep(step);
   switch (step.type) {
     case 'request':
       return clients.ask(step.client, texts.commandOf(step.command));

@@ -1,8 +1,10 @@
 <script lang="ts">
+  import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
   import type { HallGuestState } from '#runtime/hall/guest.ts';
   import { hallLimits, type HallPut } from '#runtime/hall/messages.ts';
   import { hallWriteLimits } from '#runtime/hall/write-queue.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import WordButtons from '#ui/panels/controls/commands/WordButtons.svelte';
   import { writesClosedLabels, describeHallWrite } from './hall-text.ts';
 
   /** The form with which a guest writes to the cluster. It also shows the rate limit and the cluster's answers. */
@@ -30,20 +32,30 @@
   function send(event: SubmitEvent) {
     event.preventDefault();
     const put = { key: key.trim().toWellFormed(), value: value.trim().toWellFormed() };
-    if (put.key === '') problem = 'Type a key, such as “lunch”.';
-    else if (onWrite(put)) problem = '';
+    if (put.key === '' && put.value === '') problem = 'Press a word, or type a value.';
+    else submit({ ...put, key: put.key || lunchKey });
+  }
+
+  function submit(put: HallPut) {
+    if (onWrite(put)) problem = '';
     else if (isHostReachable) problem = 'Not sent. Your last write still waits for its answer.';
     else problem = 'Not sent. The lecturer’s tab is not connected.';
   }
 </script>
 
 <div class="stack">
+  <div class="words">
+    <WordButtons
+      disabled={writing !== 'open'}
+      onPress={(word) => submit({ key: lunchKey, value: word })}
+    />
+  </div>
   <form onsubmit={send}>
     <label for="{id}-key">Key</label>
     <label for="{id}-value">Value</label>
     <input
       id="{id}-key"
-      placeholder="lunch"
+      placeholder={lunchKey}
       maxlength={hallLimits.keyCharactersMax}
       autocomplete="off"
       autocapitalize="none"
@@ -52,7 +64,7 @@
     />
     <input
       id="{id}-value"
-      placeholder="soup"
+      placeholder="a word"
       maxlength={hallLimits.valueCharactersMax}
       autocomplete="off"
       autocapitalize="none"
@@ -92,6 +104,12 @@
     width: min(100%, 32em);
     margin-inline: auto;
     font-size: var(--t-m);
+  }
+
+  .words {
+    display: grid;
+    gap: var(--s2);
+    height: var(--touch);
   }
 
   form {

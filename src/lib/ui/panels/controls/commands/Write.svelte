@@ -1,8 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { protocolNamed } from '#protocols/registry.ts';
   import type { ClientCommand, ReplicaControls } from '#runtime/controls/actions.ts';
+  import { putLunch } from '#runtime/controls/sample-commands.ts';
   import type { PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
+  import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { explainPendingCommand } from '#ui/cluster/model/explanations.ts';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
@@ -22,9 +25,10 @@
     parseCommand,
     sampleCommandsFor,
   } from './parse-command.ts';
-  import { ownLostWrites, writeLineOf } from './write-line.ts';
+  import WordButtons from './WordButtons.svelte';
+  import { ownLostWrites, presentLunchOf, writeLineOf } from './write-line.ts';
 
-  /** The card *Write*: a command field and the status of the newest command. A popover has examples and the history. */
+  /** The card *Write*: words to press, a field for a word or a command, and the status of the newest command. A popover has examples and the history. */
   interface Props {
     readonly view: ControlsView;
     readonly controls: ReplicaControls;
@@ -38,11 +42,15 @@
   const { header } = $derived(view);
   const shown = $derived(past ?? view);
   const quorum = $derived(protocolNamed(header.protocol).quorum(header.voters, header.switches));
+  const lunch = $derived(presentLunchOf(shown.seats));
+  const wide = new MediaQuery(media.wide);
 
   let field: HTMLElement;
   let sendButton: HTMLElement;
   let typed = $state('');
   let problem = $state('');
+  /** The last pressed word, if the copies had it already. */
+  let repeated = $state<string | null>(null);
   let isOpen = $state(false);
   let usesFields = $state(false);
 
@@ -61,6 +69,8 @@
   const line = $derived.by((): DockLine => {
     if (past) return closedLine;
     if (problem !== '') return { main: problem, tone: 'fail' };
+    if (repeated !== null && repeated === lunch)
+      return { main: 'The copies have this word already.', after: 'Press another.', tone: 'plain' };
     const help = commandHelpFor(typed);
     if (help) return { main: '', after: help, tone: 'plain' };
     return writeLineOf(view, { run: timeTravel().run, people, findLostWrites });
@@ -85,8 +95,21 @@
 
   /** The popover closes, so that people see what their command does. */
   function send(command: ClientCommand) {
+    repeated = null;
     controls.perform({ type: 'send', command });
     close('inside');
+  }
+
+  function pressWord(word: string) {
+    problem = '';
+    isOpen = false;
+    repeated = word === lunch ? word : null;
+    if (repeated === null) controls.perform({ type: 'send', command: putLunch(word) });
+  }
+
+  function onInput() {
+    problem = '';
+    repeated = null;
   }
 
   function onsubmit(event: SubmitEvent) {
@@ -100,27 +123,31 @@
   }
 </script>
 
-<DockCard title="Write" {line} isAnnounced>
+<DockCard title="What is for lunch?" {line} isAnnounced>
+  <!-- In a small window, the text that a person types needs the room of the words. -->
+  {#if wide.current || typed === ''}
+    <WordButtons present={lunch} disabled={past !== null} onPress={pressWord} />
+  {/if}
   <form {onsubmit}>
     <input
       bind:this={field}
       bind:value={typed}
-      class="mono"
+      class:mono={typed !== ''}
       data-command
       translate="no"
-      placeholder={sampleCommandsFor(header.readModes)[0]}
+      placeholder={wide.current ? 'a word, or key = value' : 'a word'}
       autocomplete="off"
       autocapitalize="none"
       spellcheck="false"
       enterkeyhint="send"
       readonly={past !== null}
-      aria-label="Command, for example {commandUsageOf('put')}"
+      aria-label="Command or word, for example {commandUsageOf('put')}"
       aria-keyshortcuts="c"
       aria-invalid={problem !== ''}
       onfocus={() => (isOpen = true)}
       onclick={() => (isOpen = true)}
       onkeydown={({ key }) => (isOpen ||= key === 'ArrowUp')}
-      oninput={() => (problem = '')}
+      oninput={onInput}
     />
     <button bind:this={sendButton} class:primary={typed !== ''} disabled={past !== null}>
       Send

@@ -13,6 +13,7 @@ import {
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { commandBytesOf } from '#protocols/shared/contract/service/command-size.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
+import { putLunch } from '#runtime/controls/sample-commands.ts';
 
 export type ParsedCommand =
   | { readonly ok: true; readonly command: ClientCommand }
@@ -45,6 +46,7 @@ export function commandHelpFor(line: string): string | undefined {
 /**
  * Parses a typed command, such as `cas colour = teal -> plum`, using the syntax in the command table. A `get` may end
  * with its read mode: `get colour by index`. The forms that the log shows work too, such as `lunch = soup`.
+ * One word alone is written to `lunch`. Several are not, because they may be a mistyped command.
  * @param readModes the read modes that the room's protocol supports
  * @param bytesMax see {@link validateCommand}
  */
@@ -56,7 +58,11 @@ export function parseCommand(
   const [, name = '', rest = ''] = /^\s*(\S+)(?:\s+(.*\S))?\s*$/s.exec(line) ?? [];
   const op = storeOps.find((known) => known.toLowerCase() === name.toLowerCase());
   if (!op && /^\s*[^\s=]+\s*=/.test(line)) return parseCommand(`put ${line}`, readModes, bytesMax);
-  if (!op) return fail(`Start with ${alternatives.format(storeOps)}.`);
+  if (!op && /^[^=]+$/.test(name) && rest === '') return validateCommand(putLunch(name), bytesMax);
+  if (!op)
+    return fail(
+      `Start with ${alternatives.format(storeOps)}. Or type one word, or lunch = several words.`,
+    );
   if (op === 'get') return parseGet(rest, readModes);
   const { syntax, long } = commandSpecOf(op);
   const texts = fieldTexts(syntax, rest) ?? fieldTexts(long, rest);

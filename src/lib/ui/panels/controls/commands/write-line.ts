@@ -4,6 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
+import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { clientOfMember } from '#runtime/simulator/client-members.ts';
@@ -31,9 +32,13 @@ export interface WriteLineContext {
 const commandCharactersMax = 28;
 
 const writingLines: Readonly<Record<WriteView['header']['writing'], DockLine>> = {
-  on: { main: '', after: 'The cluster gets commands by itself. Add your own.', tone: 'plain' },
+  on: {
+    main: '',
+    after: 'The cluster writes by itself. Press a word, or type one.',
+    tone: 'plain',
+  },
   resting: { main: 'The room rests.', after: 'It writes again when somebody acts.', tone: 'plain' },
-  off: { main: '', after: 'Send a command, and see how it spreads.', tone: 'plain' },
+  off: { main: '', after: 'Press a word, and see how it spreads.', tone: 'plain' },
 };
 
 export function writeLineOf(view: WriteView, context: WriteLineContext): DockLine {
@@ -49,6 +54,16 @@ export function writeLineOf(view: WriteView, context: WriteLineContext): DockLin
     return { before: 'Your', command, main: 'is committed.', after, tone: 'ok' };
   }
   return { before: 'Your', command, ...outcomeOf(newest, view) };
+}
+
+/** The lunch that most replicas show as their last write; `null` if there is none. To write it again changes no face. */
+export function presentLunchOf(seats: readonly SeatView[]): string | null {
+  const words = seats.map(({ summary }) =>
+    summary?.lastWrite?.key === lunchKey ? summary.lastWrite.value : null,
+  );
+  const isOnMost = (word: string | null) =>
+    2 * words.filter((one) => one === word).length > words.length;
+  return words.find(isOnMost) ?? null;
 }
 
 function outcomeOf({ state, outcome }: CommandHistoryEntry, view: WriteView): DockLine {

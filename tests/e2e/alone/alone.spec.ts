@@ -24,8 +24,8 @@ async function openAlone(page: Page): Promise<void> {
   await press(page.getByRole('link', { name: 'Try alone' }));
   await playFastest(page);
   await openDetails(page, 'Log');
-  // The client writes this key fourth, after the page has opened.
-  await expect(storedValueCell(page, 'fruit')).toBeVisible();
+  // The client writes this word fourth, after the page has opened.
+  await expect(storedValueCell(page, 'lunch')).toHaveText(/curry|sushi/);
 }
 
 async function choosePointOfView(page: Page, name: string): Promise<void> {

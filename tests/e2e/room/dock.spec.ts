@@ -42,6 +42,22 @@ test('a command goes from an example to the log, and an error loses nothing', as
   await expect(strip(page).getByRole('heading')).toHaveCount(2);
 });
 
+test('a word is one press, a typed word is lunch too, and the present word says so', async ({
+  page,
+}) => {
+  await startWithBots(page, 3);
+  const soup = buttonNamed(page, 'soup');
+  await press(soup);
+  await expect(writeLine(page)).toHaveText('Your lunch = soup is acknowledged.');
+  await expect(soup).toHaveAttribute('aria-current', 'true');
+  await expectAccessible(page);
+  await press(soup);
+  await expect(writeLine(page)).toHaveText('The copies have this word already. Press another.');
+  await sendCommand(page, 'noodles');
+  await expect(writeLine(page)).toHaveText('Your lunch = noodles is acknowledged.');
+  await expect(soup).toHaveAttribute('aria-current', 'false');
+});
+
 test('the controls keep their places, whatever opens', async ({ page }) => {
   await startWithBots(page, 3);
   for (const size of [...smallViewports, { width: 683, height: 300 }]) {

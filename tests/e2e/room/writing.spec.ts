@@ -11,7 +11,7 @@ test('a room with bots writes with nothing typed, and any press counts against i
   page,
 }) => {
   await startWithBots(page, 3, { keepWriting: true });
-  await expect.poll(() => storeKeysOf(page)).toEqual(['cake', 'drink', 'fruit', 'lunch']);
+  await expect.poll(() => storeKeysOf(page)).toEqual(['lunch']);
   expect(await readRoomView(page, 'commands')).toEqual([]);
 
   const noted = await page.evaluateHandle(() => {

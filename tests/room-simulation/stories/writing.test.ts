@@ -3,18 +3,20 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { ownerOf } from '#protocols/shared/contract/ids.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
-import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+import { type ProtocolName, protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { openPrinter } from '#features/printer/ui/controller.ts';
 import { bothSidesLesson } from '#features/workshop/lessons/content/basics/both-sides.ts';
-import { isSampleText, sampleKeys } from '#runtime/controls/sample-commands.ts';
+import { isSampleText, putLunch } from '#runtime/controls/sample-commands.ts';
 import { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { announceEveryMs, restAfterMs } from '#runtime/room/writing/idle-tracker.ts';
+import { lieRestsMsMax } from '#runtime/room/writing/short-rest.ts';
 import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import { hideableTextsOf } from '#ui/cluster/model/untrusted/hideable-texts.ts';
 import { ofSampledProtocols, protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { proposeIfWaiting } from '../fuzzer/acts/controls.ts';
+import { startFirstLie } from '../fuzzer/first-lie-check.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import {
@@ -53,6 +55,7 @@ import {
 } from './helpers/story.ts';
 
 const turnMs = 2_500;
+const restMs = 10_000;
 const writing = { keepWriting: true };
 const four = { ...writing, people: plainDevices(4) };
 /** By then the room rests on all screens. */
@@ -65,7 +68,7 @@ const isSample = (command: Command): boolean =>
 
 afterEach(() => vi.restoreAllMocks());
 
-/** Lets `ms` pass, and resolves to the commands of the menu that clients have got meanwhile. */
+/** Lets `ms` pass, and resolves to the sample commands that clients have got meanwhile. */
 async function writesDuring(room: SimulatedRoom, ms: number) {
   const submit = vi.spyOn(EpochRun.prototype, 'submit');
   await room.pass(ms);
@@ -81,6 +84,8 @@ async function writesDuring(room: SimulatedRoom, ms: number) {
 async function expectTurns(room: SimulatedRoom, turns: number, writers: readonly Person[]) {
   const writes = await writesDuring(room, turns * turnMs);
   expect(writes).toHaveLength(turns);
+  for (const [i, { command }] of writes.slice(1).entries())
+    expect(command).not.toEqual(present(writes[i]).command);
   expect(new Set(writes.map(({ by }) => by))).toEqual(new Set(idsOf(writers)));
 }
 
@@ -97,7 +102,7 @@ describe.each(protocols.filter((name) => !protocolNamed(name).instances))('%s', 
         const hasLunch = () => room.people.map((one) => storeOn(one).lunch);
         await expectWithin(room, 4_000, hasLunch, ['pizza', 'pizza', 'pizza', 'pizza']);
         await expectTurns(room, 4, room.people);
-        await expectOnScreens(room, room.people, storeKeysOn, sampleKeys.toSorted());
+        await expectOnScreens(room, room.people, storeKeysOn, ['lunch']);
         expect(room.people.flatMap((one) => viewOf(one).commands)).toEqual([]);
 
         void room.facilitatorActions.partition([idsOf([ana, ben]), idsOf([cleo, dan])]);
@@ -233,7 +238,7 @@ describe('a lie', () => {
     'under %s, %s gets two commands at once, and is convicted',
     (protocol, what) =>
       inOrderedRoom({ protocol, ...writing }, async (room, [ana]) => {
-        await waitFor(room, screenWaitMsMax, () => storeOn(ana).drink);
+        await waitFor(room, screenWaitMsMax, () => storeOn(ana).lunch);
         const behaviours = [{ what, to: null, with: [], when: null }];
         performAction(ana, { type: 'behave', behaviours });
         const [one, other] = await writesDuring(room, 500);
@@ -256,7 +261,7 @@ describe('rest', () => {
           () => sessionOf(ben).writer.idle.note(),
           () => room.invite(),
           () => void room.facilitatorActions.allowLies(false),
-          () => performAction(ben, { type: 'send', command: { op: 'delete', key: 'x' } }),
+          () => performAction(ben, { type: 'send', command: { op: 'get', key: 'x', read: 'log' } }),
           () => ben.tab.reload(),
         ];
         await expectOnScreens(room, [ana, ben], writingOn, 'resting');
@@ -332,10 +337,128 @@ describe('rest', () => {
       const broadcast = vi.spyOn(session.router, 'broadcast');
       session.setSecret(true);
       performAction(ben, { type: 'crash' });
-      idle.noteKey('lunch');
+      idle.note('write');
       expect(broadcast).not.toHaveBeenCalled();
       expect(idle.catchUpMessages()).toEqual(before);
     }));
+});
+
+describe('a short rest', () => {
+  const press = (person: Person, word: string) =>
+    performAction(person, { type: 'send', command: putLunch(word) });
+  const lunchOn = (person: Person) => storeOn(person).lunch;
+  const announce = (person: Person, subject: 'write' | 'lie') =>
+    sessionOf(person).router.broadcast({ type: 'active', subject, agoMs: 0 });
+  /** Plays `story` in a room of four people that has written twice. */
+  const inWritingRoom = (story: Parameters<typeof inRoom>[0], protocol: ProtocolName = 'raft') =>
+    inRoom(
+      async (room, people) => {
+        await waitFor(room, screenWaitMsMax, () => lunchOn(room.founder) === 'salad');
+        await story(room, people);
+      },
+      { ...four, protocol },
+    );
+
+  test.each(['raft', 'pbft', 'hotstuff'] as const)(
+    'under %s, a person’s word stays for ten seconds, also a second one, and a read adds no rest',
+    (protocol) =>
+      inWritingRoom(async (room, [ana, ben]) => {
+        for (const word of ['soup', 'rice']) {
+          press(ben, word);
+          await room.pass(100);
+          expect(await writesDuring(room, restMs - 1_000)).toEqual([]);
+          expect(room.people.map(lunchOn)).toEqual([word, word, word, word]);
+        }
+        await runCommand(room, ana, 'get lunch');
+        await room.pass(1_000);
+        await expectTurns(room, 4, room.people);
+      }, protocol),
+  );
+
+  test.each<[string, (room: SimulatedRoom, ana: Person) => unknown]>([
+    ['a crash', (_, ana) => performAction(ana, { type: 'crash' })],
+    ['a cut', (_, ana) => performAction(ana, { type: 'cutAll' })],
+    ['a closed tab', (_, ana) => ana.tab.close()],
+    [
+      'a partition',
+      (room, ana) =>
+        room.facilitatorActions.partition([idsOf([ana]), idsOf(peopleExcept(room.people, ana))]),
+    ],
+  ])('%s of the primary ends it, so that the others change the view', (_, fault) =>
+    inWritingRoom(async (room, [ana, ben]) => {
+      press(ben, 'soup');
+      await room.pass(500);
+      void fault(room, ana);
+      await waitFor(room, restMs - 1_000, () => lunchOn(ben) !== 'soup');
+    }, 'pbft'),
+  );
+
+  test('a guest who only announces writes and lies gets no more rest than a write gives', () =>
+    inWritingRoom(async (room) => {
+      const watcher = room.invite();
+      await expectOnScreens(room, [watcher], epochOn, 1);
+      let count = 0;
+      for (let second = 0; second < 3 * 13; second++) {
+        announce(watcher, 'write');
+        announce(watcher, 'lie');
+        count += (await writesDuring(room, 1_000)).length;
+      }
+      expect(count).toBeGreaterThanOrEqual(3);
+    }));
+
+  test.each(['raft', 'pbft', 'hotstuff'] as const)(
+    'under %s, a lie with two words stops the writes for twenty seconds',
+    (protocol) =>
+      inWritingRoom(async (room, [, ben]) => {
+        expect(present(startFirstLie(ben)).tellsWords).toBeDefined();
+        await room.pass(100);
+        const isAutomatic = ({ by }: { by: string }) => by !== sessionOf(ben).id;
+        expect((await writesDuring(room, 2 * restMs - 500)).filter(isAutomatic)).toEqual([]);
+        expect(viewOf(ben).forensics?.liar?.isTold).toBe(true);
+        expect((await writesDuring(room, 2 * turnMs)).filter(isAutomatic)).not.toEqual([]);
+      }, protocol),
+  );
+
+  test('Stop lying ends a lie’s rest, and a write shortens it', () =>
+    inWritingRoom(async (room, [ana, ben]) => {
+      startFirstLie(ben);
+      await room.pass(2_000);
+      performAction(ben, { type: 'behave', behaviours: [] });
+      expect(await writesDuring(room, 1_000)).not.toEqual([]);
+      await room.pass(2 * turnMs);
+      startFirstLie(ben);
+      await room.pass(1_000);
+      press(ana, 'soup');
+      await room.pass(restMs - 500);
+      expect(await writesDuring(room, 2 * turnMs)).not.toEqual([]);
+    }, 'pbft'));
+
+  test('a seat that announces lies without pause stops the writes only for a bounded time', () =>
+    inWritingRoom(async (room, [, ben]) => {
+      let count = 0;
+      for (let ms = 0; ms < lieRestsMsMax + 2 * turnMs; ms += 1_000) {
+        announce(ben, 'lie');
+        count += (await writesDuring(room, 1_000)).length;
+      }
+      expect(count).toBeGreaterThanOrEqual(2);
+    }));
+
+  test('the wall does not call a resting group stalled', () =>
+    inLobby(
+      async (room, [ana, ben]) => {
+        await splitIntoGroups(room, 'pbft', [1]);
+        const stateOnWall = () => groupPicturesOn(ana)[0]?.state;
+        await waitFor(room, screenWaitMsMax, () => stateOnWall() === 'commits');
+        await room.pass(2 * turnMs);
+        const states = new Set<unknown>();
+        room.onPoll = () => void states.add(stateOnWall());
+        sessionOf(ben).writer.idle.note('lie');
+        expect(await writesDuring(room, 2 * restMs - 500)).toEqual([]);
+        expect(await writesDuring(room, 4 * turnMs)).not.toEqual([]);
+        expect(states).toEqual(new Set(['commits']));
+      },
+      { people: [{}, {}] },
+    ));
 });
 
 describe('the switch', () => {
@@ -401,35 +524,34 @@ describe('the switch', () => {
 });
 
 describe('what belongs to people', () => {
-  test('a key that a person writes keeps its value, also one of the menu, and also after a reload', () =>
+  test('the room overwrites a person’s lunch, and leaves every other key alone', () =>
     inRoom(async (room, [ana, ben]) => {
-      await waitFor(room, screenWaitMsMax, () => storeOn(ana).fruit);
       await storeValue(room, ben, 'lunch', 'burger');
       await storeValue(room, ben, 'drink', 'tea');
-      ana.tab.reload();
-      const writes = await writesDuring(room, 10 * turnMs);
-      expect(writes.length).toBeGreaterThan(5);
-      expect(storeOn(ana)).toMatchObject({ lunch: 'burger', drink: 'tea' });
+      await room.pass(restMs + 2 * turnMs);
+      expect(isSampleText(present(storeOn(ana).lunch))).toBe(true);
+      expect(storeOn(ana).drink).toBe('tea');
     }, writing));
 
   test('the room’s words are not listed under People, and stay visible after their writer is removed', () =>
     inRoom(async (room, [ana, ben, cleo]) => {
       await storeValue(room, cleo, 'rude', 'word');
-      await waitFor(room, screenWaitMsMax, () => storeOn(ana).fruit);
+      const hasBoth = () => storeOn(ana).lunch && storeOn(ana).rude;
+      await waitFor(room, restMs + screenWaitMsMax, hasBoth);
       const { moderation, id } = sessionOf(ana);
       const listed = hideableTextsOf(moderation, id).filter(({ kind }) => kind !== 'words');
       expect(listed).toHaveLength(2);
       void room.facilitatorActions.keepWriting(false);
       void room.facilitatorActions.remove(sessionOf(cleo).id);
-      const keys = ['(hidden)', ...sampleKeys].toSorted();
+      const keys = ['(hidden)', 'lunch'];
       await expectOnScreens(room, [ana, ben], storeKeysOn, keys);
-      expect(Object.values(storeOn(ben)).filter(isSampleText)).toHaveLength(4);
+      expect(Object.values(storeOn(ben)).filter(isSampleText)).toHaveLength(1);
     }, writing));
 
   test('the check of linearizability explains a read of what the room wrote', () =>
     inRoom(async (room, [ana]) => {
-      await waitFor(room, screenWaitMsMax, () => storeOn(ana).fruit);
-      expect((await runCommand(room, ana, 'get drink')).outcome).toContain('tea');
+      await waitFor(room, screenWaitMsMax, () => storeOn(ana).lunch === 'salad');
+      expect((await runCommand(room, ana, 'get lunch')).outcome).toMatch(/salad|pasta/);
       present(ana.screen).startLinearizabilityCheck(false);
       await waitFor(room, screenWaitMsMax, () => ana.view?.linearizability.state === 'done');
       expect(viewOf(ana).linearizability).toMatchObject({ verdict: 'ok' });

@@ -1,7 +1,7 @@
 /** Remembers what the cores have committed, to know of a fork without any trace, report or code of a screen. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
-import { sampleMenu } from '#runtime/controls/sample-commands.ts';
+import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
 
 /** A replica, and what it had at one position. */
@@ -28,7 +28,7 @@ export class CoreHistories {
       if (isCommitted && batch.label === undefined)
         note(`entry ${index}`, canonicalJson(batch.command ?? null));
     }
-    if (executedAt > 0) note(`store ${executedAt}`, sampleMenu.map(({ key }) => read(key)).join());
+    if (executedAt > 0) note(`store ${executedAt}`, read(lunchKey) ?? '');
   }
 
   /** Whether two versions of one position exist. With `among`, only these replicas count. */

@@ -29,6 +29,15 @@ describe('the command line', () => {
     expect(command('apend lunch = soup')).toMatch(/^Start with put/);
   });
 
+  it('writes one word to lunch, but neither a mistyped command nor a part of one', () => {
+    expect(command(' Döner ')).toEqual({ op: 'put', key: 'lunch', value: 'Döner' });
+    for (const line of ['gte lunch', '=soup', 'pea soup'])
+      expect(command(line)).toMatch(/^Start with put.* lunch = several words\.$/);
+    expect(command('get')).toBe('Enter a key.');
+    expect(command('put')).toBe('Write it as: put key = value');
+    expect(command('x'.repeat(2_000))).toMatch(/^Too long/);
+  });
+
   it('reads the four operations', () => {
     expect(command('put colour = teal')).toEqual({ op: 'put', key: 'colour', value: 'teal' });
     expect(command('  GET colour ')).toEqual({ op: 'get', key: 'colour', read: 'log' });
@@ -71,8 +80,8 @@ describe('the command line', () => {
   });
 
   it('explains how to write a command that it cannot parse', () => {
-    expect(command('')).toMatch(/^Start with put, get, cas.* or \w+\.$/);
-    expect(command('stop now')).toMatch(/^Start with put, get, cas.* or \w+\.$/);
+    expect(command('')).toMatch(/^Start with put, get, cas.* or \w+\. Or type one word/);
+    expect(command('stop now')).toMatch(/^Start with put, get, cas.* or \w+\. Or type one word/);
     expect(command('put colour')).toBe('Write it as: put key = value');
     expect(command('cas colour = teal')).toBe('Write it as: cas key = old -> new');
     expect(command('put = teal')).toBe('Enter a key.');

@@ -71,7 +71,7 @@ function line(situation: Situation): string {
 test('without a command of its own, a tab says whether the room writes', () => {
   expect(line({ commands: [], writing: 'on' })).toContain('by itself');
   expect(line({ commands: [], writing: 'resting' })).toContain('rests');
-  expect(line({ commands: [], writing: 'off' })).toContain('Send a command');
+  expect(line({ commands: [], writing: 'off' })).toContain('Press a word');
 });
 
 test('a command waits, with the reason that the screen sees', () => {

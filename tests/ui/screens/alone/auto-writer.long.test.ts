@@ -1,5 +1,7 @@
 /** *Try alone* opens with a client that keeps writing. It is part of the run. */
 import { describe, expect, test } from 'vitest';
+import { raftLie } from '#protocols/raft/faults/lie-ids.ts';
+import { defaultLieWords } from '#protocols/shared/checking/behaviour.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { parseScriptLink, scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { autoWriterAction } from '#ui/screens/alone/script-actions.ts';
@@ -69,6 +71,34 @@ test('it writes nothing while time stands still, and waits for the answer of a c
   applyActions(timeline, ...crashes, { type: 'unfreeze' });
   timeline.advance(timeline.now + 60_000);
   expect(writes(timeline)).toBe(before + 1);
+});
+
+test('it rests after a person’s write and after a lie with two words, until a fault', async () => {
+  const timeline = await startCluster();
+  const writesWithin = (ticks: number): number => {
+    const before = writes(timeline);
+    timeline.advance(timeline.now + ticks);
+    return writes(timeline) - before;
+  };
+  applyActions(timeline, putAction(0, 'mine'));
+  expect([writesWithin(13_000), writesWithin(1_000)]).toEqual([0, 1]);
+  applyActions(timeline, putAction(0, 'mine'));
+  expect(writesWithin(8_000)).toBe(0);
+  applyActions(timeline, { type: 'crash', machine: 4, write: 'lost' });
+  expect(writesWithin(500)).toBe(1);
+
+  const behaviour = { what: raftLie.poseAsLeader, to: [1], with: [], when: null };
+  applyActions(timeline, {
+    type: 'turn',
+    machine: 0,
+    behaviour: { ...behaviour, words: defaultLieWords },
+  });
+  const lastWord = () => timeline.last.writer?.last?.text;
+  const before = lastWord();
+  timeline.advance(timeline.now + 23_000);
+  expect(lastWord()).toBe(before);
+  timeline.advance(timeline.now + 1_000);
+  expect(lastWord()).not.toBe(before);
 });
 
 test('the list of commands has only those of the person', async () => {

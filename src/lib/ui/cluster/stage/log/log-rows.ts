@@ -1,5 +1,6 @@
 /** The rows of the log table, from the newest entries that each replica shows. */
 import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
+import { putLunch, sampleWords } from '#runtime/controls/sample-commands.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import {
   valueLabelsOf,
@@ -111,7 +112,12 @@ export function highestTermIn(rows: readonly LogRow[]): number {
   return Math.max(0, ...terms);
 }
 
-/** The newest command whose text appears twice in the logs of enough seats; `null` if there is none. */
+const sampleWriteTexts = sampleWords.map((word) => batchText({ command: putLunch(word) }));
+
+/**
+ * The newest command whose text appears twice in the logs of enough seats; `null` if there is none. Sample words are
+ * written again and again, so they count only as neighbours.
+ */
 export function findDuplicateCommand(seats: readonly SeatView[]): string | null {
   const twices = seats.map(({ summary }) => {
     // Skip truncated texts: they may look equal although their commands differ.
@@ -119,7 +125,9 @@ export function findDuplicateCommand(seats: readonly SeatView[]): string | null 
       const text = batchText(batch);
       return kind === 'command' && !text.includes('…') ? text : [];
     });
-    return texts.findLast((text, i) => texts.indexOf(text) < i);
+    return texts.findLast((text, i) =>
+      sampleWriteTexts.includes(text) ? texts[i - 1] === text : texts.indexOf(text) < i,
+    );
   });
   const isShared = (twice?: string): boolean =>
     isCorroborated(seats.filter((_, i) => twices[i] === twice));

@@ -13,7 +13,7 @@
   const { present = null, disabled, onPress }: Props = $props();
 </script>
 
-<fieldset {disabled} aria-label="Write a word for lunch">
+<fieldset {disabled} aria-label="Words for lunch">
   {#each offeredWords as word (word)}
     <button
       type="button"

@@ -141,7 +141,7 @@
       spellcheck="false"
       enterkeyhint="send"
       readonly={past !== null}
-      aria-label="Command or word, for example {commandUsageOf('put')}"
+      aria-label="Command, for example {commandUsageOf('put')}, or one word for lunch"
       aria-keyshortcuts="c"
       aria-invalid={problem !== ''}
       onfocus={() => (isOpen = true)}

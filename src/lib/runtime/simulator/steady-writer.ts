@@ -40,6 +40,7 @@ export class SteadyWriter {
   #restTicks: Ticks = 0;
   /** The value that was last sent for `lunch`, by anybody. */
   #lunch: string | null = null;
+  #wroteAt: Ticks = -Infinity;
   #isPollScheduled = false;
   #writes = 0;
   readonly #simulation: Simulation;
@@ -74,6 +75,20 @@ export class SteadyWriter {
     } else if (step.type === 'turn' && step.behaviour?.words) {
       this.#restTicks = restMsAfter('lie', timing);
     } else if (faultSteps.includes(step.type)) this.#restTicks = 0;
+  }
+
+  /**
+   * Calls `send` for a person's command, but only once the last automatic write has had time to reach the leader.
+   * Otherwise the leader's own client could overtake it, and the automatic word would stay on the faces.
+   */
+  afterLastWrite(send: () => void): void {
+    const { queue, network, timing } = this.#simulation;
+    const waitTicks = this.#wroteAt + 2 * timing.flightTicks - queue.now;
+    if (waitTicks <= 0 || network.frozenAt !== null) return send();
+    queue.after(waitTicks, () => {
+      send();
+      return true;
+    });
   }
 
   /** Stops writing. A command that is already in flight still gets its answer. */
@@ -128,6 +143,7 @@ export class SteadyWriter {
   #write(client: number): void {
     const command = automaticWrite(this.#writes++, this.#lunch);
     this.#lunch = command.value;
+    this.#wroteAt = this.#simulation.queue.now;
     this.#simulation.clients.ask(client, command);
   }
 }

@@ -101,6 +101,19 @@ test('it rests after a person’s write and after a lie with two words, until a 
   expect(lastWord()).not.toBe(before);
 });
 
+test('a person’s write at any replica comes after the automatic write that is in flight', async () => {
+  const timeline = await startCluster();
+  const { history } = timeline.simulation.clients;
+  for (const client of [0, 1, 2, 3, 4]) {
+    const before = writes(timeline);
+    timeline.advance(Infinity, () => writes(timeline) > before);
+    applyActions(timeline, putAction(client, 'mine'));
+    timeline.advance(timeline.now + 8_000);
+    const [automatic, own] = history.slice(before).map(({ index }) => present(index));
+    expect(own).toBeGreaterThan(present(automatic));
+  }
+});
+
 test('the list of commands has only those of the person', async () => {
   const timeline = await startCluster();
   expect(applyActions(timeline, putAction(0, 'mine')).commands).toMatchObject([

@@ -6,16 +6,16 @@ import type { Simulation } from '../simulation.ts';
 
 /** Applies `step`. It has no effect if its machine or client does not exist. */
 export function injectScriptStep(simulation: Simulation, step: ScriptStep): void {
-  const { network, clients, texts, counts, idOf } = simulation;
+  const { network, clients, texts, counts, idOf, writer } = simulation;
   network.isFlowing = false;
-  simulation.writer.onStep(step);
+  writer.onStep(step);
   switch (step.type) {
     case 'request':
-      return clients.ask(step.client, texts.commandOf(step.command));
+      return writer.afterLastWrite(() => clients.ask(step.client, texts.commandOf(step.command)));
     case 'flood':
       return clients.ask(step.client, ...Array.from({ length: step.texts }, () => texts.long()));
     case 'writer':
-      return simulation.writer.set(step);
+      return writer.set(step);
     case 'query':
       return clients.query(step.client, step.key, step.read ?? 'index');
     case 'vanish':

@@ -18,16 +18,21 @@ import {
 } from '#protocols/shared/byzantine/mutator.ts';
 import { createTwinsLie } from '#protocols/shared/byzantine/twin.ts';
 import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
+import { fakeDigest, doubleVoteLie } from '#protocols/shared/byzantine/two-votes.ts';
 import {
-  equivocateOrVoteTwice,
-  fakeDigest,
-  watchFirstProposal,
-  doubleVoteLie,
-} from '#protocols/shared/byzantine/two-votes.ts';
+  askToSign,
+  asForwarded,
+  bftForecast,
+  oneDispute,
+  signedRequestsIn,
+  signedTwoWordsLie,
+  withSecondWrite,
+} from '#protocols/shared/byzantine/two-words.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import { toBeSignedWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
 import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   isAggregated,
@@ -143,6 +148,7 @@ function conflictingBlock(block: Block, liar: Liar): Block {
 /** The leader equivocates: some replicas get another block. Accomplices get both. */
 const equivocate: LieKind = {
   id: hotStuffLie.equivocate,
+  attacks: 'proposals',
   title: 'When you lead, send two conflicting proposals',
   waitsFor: 'leading',
   forecast: ({ f, liarCount }) =>
@@ -180,6 +186,7 @@ function blockEditingLie(
 ): LieKind {
   return {
     id,
+    attacks: 'proposals',
     title,
     waitsFor: 'leading',
     forecast,
@@ -271,6 +278,7 @@ function selectiveProposalLie(
 ): LieKind {
   return {
     id,
+    attacks: 'proposals',
     title,
     waitsFor: 'leading',
     forecast,
@@ -307,6 +315,7 @@ const proposeToOne = selectiveProposalLie(
 /** The leader withholds its proposal and every other message that would reveal its new certificate. */
 const hideCertificate: LieKind = {
   id: hotStuffLie.hideCertificate,
+  attacks: 'proposals',
   title: 'When you lead, hide the certificate that you collected',
   waitsFor: 'leading',
   forecast: () =>
@@ -328,6 +337,7 @@ const hideCertificate: LieKind = {
 /** Some replicas get the leader's proposal in time, and the others just before their timeout. */
 const delayProposal: LieKind = {
   id: hotStuffLie.delayProposal,
+  attacks: 'proposals',
   title: 'When you lead, propose to one half just before it gives up',
   waitsFor: 'leading',
   forecast: () => 'Each of its views lasts almost until the others time out.',
@@ -410,6 +420,7 @@ function voteIn(message: HotStuffMessage): Signed<Vote> | null {
 function voteForBoth(firstVote: FirstVoteFields): LieKind {
   return {
     id: hotStuffLie.voteForBoth,
+    attacks: 'votes',
     title: 'Vote for both sides',
     waitsFor: 'command',
     forecast: ({ f, liarCount }) =>
@@ -442,6 +453,7 @@ function voteForBoth(firstVote: FirstVoteFields): LieKind {
 function voteAgainstLock(firstVote: FirstVoteFields): LieKind {
   return {
     id: hotStuffLie.voteAgainstLock,
+    attacks: 'votes',
     title: 'Vote against your earlier promise',
     waitsFor: 'timeout',
     forecast: ({ f, liarCount }) =>
@@ -500,6 +512,7 @@ function forgedSync(
 /** The liar's proposals and sync info carry forged certificates, with one defect after the other. */
 const forgeCertificates: LieKind = {
   id: hotStuffLie.fakeCertificates,
+  attacks: 'votes',
   title: 'Show certificates with too few signers, or of another view',
   waitsFor: 'message',
   forecast: () => 'Refused by everyone: each replica checks every certificate.',
@@ -526,6 +539,7 @@ const forgeCertificates: LieKind = {
 /** The liar's timeouts claim that it has never seen a certificate. */
 const hideQCInTimeouts: LieKind = {
   id: hotStuffLie.falseTimeout,
+  attacks: 'elections',
   title: 'Give up views as if you knew no certificate',
   waitsFor: 'timeout',
   forecast: ({ f, liarCount }) =>
@@ -551,6 +565,7 @@ const hideQCInTimeouts: LieKind = {
 /** The liar sends a timeout for the current view every few steps, whatever its timer says. */
 const spamTimeouts: LieKind = {
   id: hotStuffLie.spamTimeouts,
+  attacks: 'elections',
   title: 'Ask for a new leader all the time',
   waitsFor: 'message',
   forecast: ({ f, liarCount }) =>
@@ -576,6 +591,7 @@ const spamTimeouts: LieKind = {
 /** The liar does not respond to replicas that fetch blocks. */
 const withholdBlocks: LieKind = {
   id: hotStuffLie.withholdBlocks,
+  attacks: 'catching up',
   title: 'Send no blocks to replicas that ask for them',
   waitsFor: 'catching up',
   forecast: () => 'The other voters have the blocks too.',
@@ -589,6 +605,7 @@ const withholdBlocks: LieKind = {
 /** The liar's votes carry an invalid BLS share. If certificates are lists, any share makes a vote invalid. */
 const sendInvalidShares: LieKind = {
   id: hotStuffLie.falseShares,
+  attacks: 'votes',
   title: 'Vote with a false share',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
@@ -618,6 +635,51 @@ const voteTwice: LieKind = doubleVoteLie(
   },
 );
 
+/** The liar stops reading after this many reads for each replica. With leaders by reputation, its turn may never come. */
+const readsPerVoterMax = 4;
+
+/**
+ * The liar keeps its first write to itself until it leads, and then proposes both. An idle cluster stays in its view, so
+ * the liar reads `lunch` until its turn has come.
+ */
+const tellTwoWords: LieKind = signedTwoWordsLie(
+  {
+    id: hotStuffLie.twoWords,
+    waitsFor: 'leading',
+    tellsWords: 'in its turn',
+    forecast: bftForecast,
+    convictedBy: ['E1'],
+  },
+  (writes, liar) => {
+    const { self, state, voters } = liar;
+    const dispute = oneDispute<HotStuffMessage, HotStuffNote>((message) => {
+      if (!isProposal(message, liar)) return null;
+      const block = withSecondWrite(message.block, writes);
+      return block && withBlock(message, block, liar);
+    }, writes.tell);
+    const keepSecret = editSends<HotStuffMessage, HotStuffNote>(voters, (message, to) => {
+      if (message.type !== 'REQUEST') return send(to, message);
+      const requests = message.requests.filter((request) => request !== writes.first);
+      return requests.length > 0 ? sendTo(to, { ...message, requests }) : [];
+    });
+    let readCount = 0;
+    let isSigning = false;
+    return (event, step) => {
+      if (dispute.hasBegun()) return dispute.edit(step(event));
+      const reads = signedRequestsIn(event, hotStuffLie.twoWords);
+      if (reads) isSigning = false;
+      const effects = [...keepSecret(reads ? { type: 'request', requests: reads } : event, step)];
+      if (!state.requests.has(writes.first)) effects.push(...step(asForwarded(self, writes.first)));
+      const edited = dispute.edit(effects);
+      const isIdle = !dispute.hasBegun() && !isSigning && state.requests.size === 1;
+      if (!isIdle || readCount >= readsPerVoterMax * voters.length) return edited;
+      isSigning = true;
+      const seq = writes.second.seq + ++readCount;
+      return [...edited, askToSign(hotStuffLie.twoWords, seq, [{ op: 'get', key: lunchKey }])];
+    };
+  },
+);
+
 /** Lies that colluding replicas combine: for forks in one view or across views, as twins, and to stall every view. */
 export const hotStuffLieCombos: readonly (readonly string[])[] = [
   [hotStuffLie.equivocate, hotStuffLie.voteForBoth],
@@ -635,6 +697,7 @@ export const hotStuffLieCombos: readonly (readonly string[])[] = [
 /** The liar runs two copies of itself. Unlike the generic twins, each copy ignores messages about the other's chain. */
 const runTwinChains: LieKind = {
   id: hotStuffLie.twinChains,
+  attacks: 'identity',
   title: 'Run two copies, each on its own chain',
   waitsFor: 'message',
   forecast: ({ f, liarCount }) =>
@@ -685,11 +748,7 @@ export function hotStuffBehaviours(firstVote: FirstVoteFields): readonly LieKind
     sendInvalidShares,
     runTwinChains,
     voteTwice,
-    equivocateOrVoteTwice(hotStuffLie.equivocateInAnyRole, {
-      equivocate,
-      voteTwice,
-      watchProposals: watchFirstProposal(isProposal),
-    }),
+    tellTwoWords,
     ...genericLies,
     ...tamperingLies<HotStuffMessage, HotStuffState, HotStuffNote>(),
     ...sybilLies<HotStuffMessage, HotStuffState, HotStuffNote>(),

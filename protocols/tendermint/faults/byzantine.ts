@@ -17,12 +17,8 @@ import {
   withoutClient,
 } from '#protocols/shared/byzantine/mutator.ts';
 import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
-import {
-  equivocateOrVoteTwice,
-  fakeDigest,
-  watchFirstProposal,
-  doubleVoteLie,
-} from '#protocols/shared/byzantine/two-votes.ts';
+import { fakeDigest, doubleVoteLie } from '#protocols/shared/byzantine/two-votes.ts';
+import { proposeOrVoteTwice, withSecondWrite } from '#protocols/shared/byzantine/two-words.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import type { BehaviourKind, LiarContext } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -129,6 +125,7 @@ function sendEditingLie(
 
 const equivocate: LieKind = {
   id: tendermintLie.equivocate,
+  attacks: 'proposals',
   title: 'When it is your turn, send two conflicting proposals',
   waitsFor: 'leading',
   forecast: ({ f, liarCount }) =>
@@ -160,6 +157,7 @@ const equivocate: LieKind = {
 function voteForBoth(id: string, kind: Vote['kind'], title: string): LieKind {
   return {
     id,
+    attacks: 'votes',
     title,
     waitsFor: 'command',
     forecast: ({ f, liarCount }) =>
@@ -201,6 +199,7 @@ function voteForBoth(id: string, kind: Vote['kind'], title: string): LieKind {
  */
 const forgetLock: LieKind = {
   id: tendermintLie.amnesia,
+  attacks: 'votes',
   title: 'Forget your lock',
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
@@ -237,6 +236,7 @@ const forgetLock: LieKind = {
 const ignoreValidValue = sendEditingLie(
   {
     id: tendermintLie.ignoreValidValue,
+    attacks: 'proposals',
     title: 'Propose a new value instead of the valid one',
     waitsFor: 'timeout',
     forecast: () =>
@@ -257,6 +257,7 @@ const ignoreValidValue = sendEditingLie(
 const hiddenLockLie = sendEditingLie(
   {
     id: tendermintLie.hiddenLock,
+    attacks: 'votes',
     title: 'Help only one replica to lock',
     waitsFor: 'command',
     forecast: () =>
@@ -278,6 +279,7 @@ const hiddenLockLie = sendEditingLie(
 const silentProposer = sendEditingLie(
   {
     id: tendermintLie.silentProposer,
+    attacks: 'proposals',
     title: 'When it is your turn, propose nothing',
     waitsFor: 'leading',
     forecast: () =>
@@ -291,6 +293,7 @@ const silentProposer = sendEditingLie(
 const voteFarAhead = sendEditingLie(
   {
     id: tendermintLie.farRounds,
+    attacks: 'elections',
     title: 'Vote in rounds far ahead',
     waitsFor: 'command',
     forecast: ({ f, liarCount }) =>
@@ -314,6 +317,7 @@ const voteFarAhead = sendEditingLie(
 const claimFalseProof = sendEditingLie(
   {
     id: tendermintLie.falseProof,
+    attacks: 'proposals',
     title: 'When you propose, claim a proof that you lack',
     waitsFor: 'leading',
     forecast: () =>
@@ -340,6 +344,27 @@ const voteTwice: LieKind = doubleVoteLie(
   },
 );
 
+const tellTwoWords: LieKind = proposeOrVoteTwice(
+  { id: tendermintLie.twoWords, convictedBy: ['E1', 'E2', 'E14'] },
+  {
+    leads(liar) {
+      const { n, round } = liar.state.currentHeight;
+      return proposerOf(n, round, liar) === liar.self;
+    },
+    isProposal,
+    secondVersion(message, writes, liar) {
+      if (isProposal(message, liar)) {
+        const batch = withSecondWrite(message.batch, writes);
+        return batch && withBatch(message, batch);
+      }
+      if (message.type !== 'PREVOTE' || !isOwnStatement(message, liar.self)) return null;
+      const { digest } = message.statement.body;
+      const batch = digest && withSecondWrite(liar.state.currentHeight.batches.get(digest), writes);
+      return batch ? withBody(message, { digest: digestOf(batch), validRound: null }) : null;
+    },
+  },
+);
+
 /** Lies that colluding replicas combine: for forks in one round or across rounds, for hidden locks, and as twins. */
 export const lieCombos: readonly (readonly string[])[] = [
   [tendermintLie.equivocate, tendermintLie.prevoteForBoth, tendermintLie.precommitForBoth],
@@ -360,11 +385,7 @@ export const behaviours: readonly LieKind[] = [
   voteFarAhead,
   claimFalseProof,
   voteTwice,
-  equivocateOrVoteTwice(tendermintLie.equivocateInAnyRole, {
-    equivocate,
-    voteTwice,
-    watchProposals: watchFirstProposal(isProposal),
-  }),
+  tellTwoWords,
   ...genericBehaviours<TendermintMessage, TendermintState, TendermintNote>(mutator),
   ...tamperingLies<TendermintMessage, TendermintState, TendermintNote>(),
   ...sybilLies<TendermintMessage, TendermintState, TendermintNote>(),

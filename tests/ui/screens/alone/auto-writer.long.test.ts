@@ -82,6 +82,7 @@ test('it rests after a person’s write and after a lie with two words, until a 
   };
   applyActions(timeline, putAction(0, 'mine'));
   expect([writesWithin(13_000), writesWithin(1_000)]).toEqual([0, 1]);
+  timeline.advance(timeline.now + 2_000);
   applyActions(timeline, putAction(0, 'mine'));
   expect(writesWithin(8_000)).toBe(0);
   applyActions(timeline, { type: 'crash', machine: 4, write: 'lost' });

@@ -135,7 +135,7 @@
       class:mono={typed !== ''}
       data-command
       translate="no"
-      placeholder={wide.current ? 'a word, or key = value' : 'a word'}
+      placeholder={wide.current ? 'word or command' : 'a word'}
       autocomplete="off"
       autocapitalize="none"
       spellcheck="false"

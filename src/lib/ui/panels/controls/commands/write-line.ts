@@ -4,12 +4,12 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
-import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { clientOfMember } from '#runtime/simulator/client-members.ts';
 import { typedCommandText } from '#ui/cluster/model/batch-text.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
+import { lastWriteOf } from '#ui/cluster/model/faces.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import { isVotingNow, isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { LostWrite, LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
@@ -58,9 +58,7 @@ export function writeLineOf(view: WriteView, context: WriteLineContext): DockLin
 
 /** The lunch that most replicas show as their last write; `null` if there is none. To write it again changes no face. */
 export function presentLunchOf(seats: readonly SeatView[]): string | null {
-  const words = seats.map(({ summary }) =>
-    summary?.lastWrite?.key === lunchKey ? summary.lastWrite.value : null,
-  );
+  const words = seats.map(lastWriteOf).map((face) => (face?.key === null ? face.word : null));
   const isOnMost = (word: string | null) =>
     2 * words.filter((one) => one === word).length > words.length;
   return words.find(isOnMost) ?? null;

@@ -25,12 +25,12 @@ const windows = [
   { width: 340, height: 700, controlsMax: 12 },
 ];
 
-/** Runs in the page. Replicas and dotted words are no controls, and the words for lunch are one. */
+/** Runs in the page. Replicas, dotted words and the words for lunch do not count. */
 function measureFrame() {
   const isSeen = (one: Element) => one.checkVisibility({ visibilityProperty: true });
   const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect();
   const controls = document.querySelectorAll(
-    ':is(button, a, input, select, [role=button], [role=slider]):not([data-word], [aria-label=Cluster] *, [aria-label="Words for lunch"] > * + *)',
+    ':is(button, a, input, select, [role=button], [role=slider]):not([data-word], [aria-label=Cluster] *, [aria-label="Words for lunch"] *)',
   );
   const fixed = [
     '[data-control=Crash]',

@@ -128,7 +128,6 @@
       --dock-head: 30px;
       --dock-controls: 44px;
       --popover-floor: 256px;
-      --word-padding: var(--s2);
 
       grid-template-columns: minmax(0, 1fr);
       gap: 0;

@@ -45,7 +45,7 @@
 
   h2 {
     flex: none;
-    max-width: 40%;
+    max-width: 45%;
     font-size: var(--t-m);
   }
 

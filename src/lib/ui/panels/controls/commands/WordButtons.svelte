@@ -37,8 +37,9 @@
   button {
     position: relative;
     flex: auto;
+    min-width: var(--touch);
     min-height: 0;
-    padding-inline: var(--word-padding, var(--s3));
+    padding-inline: var(--s2);
   }
 
   button:enabled {

@@ -1,11 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { MediaQuery } from 'svelte/reactivity';
   import { protocolNamed } from '#protocols/registry.ts';
   import type { ClientCommand, ReplicaControls } from '#runtime/controls/actions.ts';
   import { putLunch } from '#runtime/controls/sample-commands.ts';
   import type { PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
-  import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { explainPendingCommand } from '#ui/cluster/model/explanations.ts';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
@@ -43,7 +41,6 @@
   const shown = $derived(past ?? view);
   const quorum = $derived(protocolNamed(header.protocol).quorum(header.voters, header.switches));
   const lunch = $derived(presentLunchOf(shown.seats));
-  const wide = new MediaQuery(media.wide);
 
   let field: HTMLElement;
   let sendButton: HTMLElement;
@@ -124,10 +121,9 @@
 </script>
 
 <DockCard title="What is for lunch?" {line} isAnnounced>
-  <!-- In a small window, the text that a person types needs the room of the words. -->
-  {#if wide.current || typed === ''}
+  <div class="words" class:typing={typed !== ''}>
     <WordButtons present={lunch} disabled={past !== null} onPress={pressWord} />
-  {/if}
+  </div>
   <form {onsubmit}>
     <input
       bind:this={field}
@@ -135,7 +131,7 @@
       class:mono={typed !== ''}
       data-command
       translate="no"
-      placeholder={wide.current ? 'word or command' : 'a word'}
+      placeholder="any word"
       autocomplete="off"
       autocapitalize="none"
       spellcheck="false"
@@ -199,8 +195,25 @@
     min-width: 0;
   }
 
+  .words {
+    display: flex;
+    gap: inherit;
+  }
+
+  /* In a smaller window, the text that a person types needs the room of the words. */
+  @media (max-width: 1299px) {
+    .typing {
+      display: none;
+    }
+
+    form > * {
+      padding-inline: 6px;
+    }
+  }
+
   input {
     outline-offset: 0;
+    text-overflow: ellipsis;
   }
 
   input[readonly] {

@@ -131,7 +131,7 @@
       class:mono={typed !== ''}
       data-command
       translate="no"
-      placeholder="any word"
+      placeholder="a word"
       autocomplete="off"
       autocapitalize="none"
       spellcheck="false"

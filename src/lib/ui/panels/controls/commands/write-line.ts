@@ -9,6 +9,7 @@ import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { clientOfMember } from '#runtime/simulator/client-members.ts';
 import { typedCommandText } from '#ui/cluster/model/batch-text.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
+import { lastWriteOf } from '#ui/cluster/model/faces.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import { isVotingNow, isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import type { LostWrite, LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
@@ -31,9 +32,13 @@ export interface WriteLineContext {
 const commandCharactersMax = 28;
 
 const writingLines: Readonly<Record<WriteView['header']['writing'], DockLine>> = {
-  on: { main: '', after: 'The cluster gets commands by itself. Add your own.', tone: 'plain' },
+  on: {
+    main: '',
+    after: 'The cluster writes by itself. Press a word, or type one.',
+    tone: 'plain',
+  },
   resting: { main: 'The room rests.', after: 'It writes again when somebody acts.', tone: 'plain' },
-  off: { main: '', after: 'Send a command, and see how it spreads.', tone: 'plain' },
+  off: { main: '', after: 'Press a word, and see how it spreads.', tone: 'plain' },
 };
 
 export function writeLineOf(view: WriteView, context: WriteLineContext): DockLine {
@@ -49,6 +54,14 @@ export function writeLineOf(view: WriteView, context: WriteLineContext): DockLin
     return { before: 'Your', command, main: 'is committed.', after, tone: 'ok' };
   }
   return { before: 'Your', command, ...outcomeOf(newest, view) };
+}
+
+/** The lunch that most replicas show as their last write; `null` if there is none. To write it again changes no face. */
+export function presentLunchOf(seats: readonly SeatView[]): string | null {
+  const words = seats.map(lastWriteOf).map((face) => (face?.key === null ? face.word : null));
+  const isOnMost = (word: string | null) =>
+    2 * words.filter((one) => one === word).length > words.length;
+  return words.find(isOnMost) ?? null;
 }
 
 function outcomeOf({ state, outcome }: CommandHistoryEntry, view: WriteView): DockLine {

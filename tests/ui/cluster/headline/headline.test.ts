@@ -375,7 +375,7 @@ describe('lies', () => {
       },
     };
     expect(words(picture)).toBe(
-      'You lie about slot 7. | Ben and Cleo get “lunch = rice”. Dan gets “lunch = pasta”. Nobody has a proof yet.',
+      'You lie about slot 7. | Ben and Cleo get “rice”. Dan gets “pasta”. Nobody has a proof yet.',
     );
     expect(words(picture, { isPublic: true })).toMatch(/^Ana is lying. \| Ana says so/);
   });

@@ -162,7 +162,7 @@ const protocolLies: readonly LieKind[] = [
   ),
 ];
 
-/** Any replica may report a decision. The liar reports one for the next slot, as soon as it hears that it has a link. */
+/** Any replica may report a decision. The liar reports one for the next slot. */
 const tellTwoWords: LieKind = twoWordsLie(
   {
     id: paxosLie.twoWords,
@@ -170,11 +170,13 @@ const tellTwoWords: LieKind = twoWordsLie(
     tellsWords: 'at once',
     forecast: () => `Each replica believes you, so the copies differ. ${oneLiarSufficesText}`,
   },
+  // A replica that hears of a later decision asks for it.
+  ({ decidedUpTo }): PaxosMessage => ({ type: 'Decided', votes: [], decidedUpTo: decidedUpTo + 1 }),
   (writes, { state, voters, self }) => {
     let isTold = false;
     return (event, step) => {
       const effects = [...step(event)];
-      if (!isTold && event.type === 'receive' && event.from !== self) {
+      if (!isTold) {
         isTold = true;
         const slot = state.decidedUpTo + 1;
         const value = { taker: voters.indexOf(self), requests: [writes.first] };

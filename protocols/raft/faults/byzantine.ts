@@ -21,7 +21,7 @@ import type { EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { lastIndexOf, lastPositionOf } from '#protocols/shared/log/log.ts';
 import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
-import { tellWordsInLog } from '#protocols/shared/log/two-words.ts';
+import { logProbe, tellWordsInLog } from '#protocols/shared/log/two-words.ts';
 import type { RaftNote } from '../events.ts';
 import type { AppendEntries, InstallSnapshot, RaftMessage } from '../messages.ts';
 import { configurationOf, type RaftEffect, type RaftState } from '../state.ts';
@@ -121,6 +121,7 @@ const tellTwoWords: LieKind = twoWordsLie(
     tellsWords: 'posing as leader',
     forecast: () => `Each replica believes you, so the copies differ. ${oneLiarSufficesText}`,
   },
+  logProbe,
   (writes, { state, voters, self }) =>
     tellWordsInLog(writes, state, {
       tellsWords: true,

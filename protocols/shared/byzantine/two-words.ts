@@ -16,7 +16,6 @@ import {
   type Effect,
   type Event,
   type HostJob,
-  type Ticks,
 } from '#protocols/shared/contract/replica.ts';
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
@@ -25,7 +24,13 @@ import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Probe } from '#protocols/shared/kit/probes.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { accomplicesOf, equivocationVictims, send, splitAudience } from './edits.ts';
+import {
+  accomplicesOf,
+  equivocationVictims,
+  send,
+  splitAudience,
+  splitReceivers,
+} from './edits.ts';
 import { isSend } from './liar.ts';
 
 /** The session of the liar's own client. */
@@ -53,9 +58,13 @@ const commonCard = {
   isSkippedByRandomRuns: true,
 } as const;
 
-/** The lie for a protocol without signatures. Both writes have one number, so each replica executes only one. */
+/**
+ * The lie for a protocol without signatures. Both writes have one number, so each replica executes only one.
+ * @param probe a harmless message that every replica answers
+ */
 export function twoWordsLie<M, S, N>(
   card: Card<M, S, N>,
+  probe: (state: Readonly<S>) => M,
   begin: (writes: TwoWrites, liar: LiarContext<M, S, N>) => Lie<M, N>,
 ): BehaviourKind<M, S, N> {
   return {
@@ -67,11 +76,14 @@ export function twoWordsLie<M, S, N>(
         const client = clientId(liar.self, nonce);
         const requestOf = (command: Command) => ({ client, seq, ackedBelow: 1, command });
         const [first, second] = commandsOf(behaviour);
-        const writes = { first: requestOf(first), second: requestOf(second) };
-        return begin({ ...writes, ...audienceOf(behaviour, liar) }, liar);
+        const audience = audienceOf(behaviour, liar);
+        const writes = { first: requestOf(first), second: requestOf(second), ...audience };
+        return afterHearingBothSides(writes, liar, () => probe(liar.state), begin(writes, liar));
       }),
   };
 }
+
+const signedProbe: Probe = { type: 'PROBE', tag: 0, isReply: false };
 
 /** The lie for a BFT protocol. Both writes are valid, so the one that loses the slot may commit later. */
 export function signedTwoWordsLie<M, S, N>(
@@ -86,11 +98,8 @@ export function signedTwoWordsLie<M, S, N>(
       const audience = audienceOf(behaviour, liar);
       const beginWith = (requests: Batch): Lie<M, N> => {
         const [first, second] = requests as readonly [SignedRequest, SignedRequest];
-        return afterHearing(
-          audience.victims,
-          liar.timing.electionTicksMax,
-          begin({ first, second, ...audience }, liar),
-        );
+        const writes = { first, second, ...audience };
+        return afterHearingBothSides(writes, liar, () => signedProbe as M, begin(writes, liar));
       };
       return afterDrawing((seq) =>
         afterJob(
@@ -158,24 +167,37 @@ function afterDrawing<M, N>(next: (seq: number) => Lie<M, N>): Lie<M, N> {
   );
 }
 
-/** Keeps `lie` back until a victim is heard, so that its one slot is not lost on a cut link. It probes them until then. */
-function afterHearing<M, N>(
-  victims: readonly ReplicaId[],
-  ticks: Ticks,
+/**
+ * Keeps `lie` back until a receiver of each word is heard, so that its one slot is not lost on a cut link or a crashed
+ * replica. It sends `probe` once in each timeout. If that took longer, it waits one more, so that all can catch up.
+ */
+function afterHearingBothSides<M, S, N>(
+  { victims }: TwoWrites,
+  { self, voters, timing }: LiarContext<M, S, N>,
+  probe: () => M,
   lie: Lie<M, N>,
 ): Lie<M, N> {
-  const probe: Probe = { type: 'PROBE', tag: 0, isReply: false };
-  let isHeard = false;
+  const others = voters.filter((id) => id !== self);
+  const sides = splitReceivers(others, victims).filter((side) => side.length > 0);
+  const ticks = timing.electionTicksMax;
+  const heard = new Set<ReplicaId>();
+  const hearsBoth = (): boolean => sides.every((side) => side.some((id) => heard.has(id)));
+  let rounds = 0;
+  let hasMissedRound = false;
+  let isReady = false;
   return (event, step) => {
-    isHeard ||= 'from' in event && victims.includes(event.from);
-    if (isHeard) return lie(event, step);
+    if ('from' in event) heard.add(event.from);
+    isReady ||= rounds > 0 && !hasMissedRound && hearsBoth();
+    if (isReady) return lie(event, step);
     // The timer is lost when the machine sleeps.
     const isDue =
       event.type === 'wake' || (event.type === 'timeout' && event.timer === lieStartTimer);
     if (!isDue) return step(event);
+    hasMissedRound = rounds++ > 0 && !hearsBoth();
+    heard.clear();
     return [
       ...step(event),
-      ...send<M, N>(victims, probe as M),
+      ...send<M, N>(others, probe()),
       { type: 'setTimer', timer: lieStartTimer, ticksMin: ticks, ticksMax: ticks },
     ];
   };

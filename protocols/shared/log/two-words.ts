@@ -6,7 +6,15 @@ import type { Lie } from '#protocols/shared/checking/behaviour.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
 import { withoutRequestsOf } from './faults.ts';
 import { lastIndexOf } from './log.ts';
+import type { ReadIndex } from './messages.ts';
 import type { LogState } from './state.ts';
+
+/** Every replica answers a request for a read index, if only with a refusal. No query has this context. */
+export const logProbe = (): ReadIndex => ({
+  type: 'ReadIndex',
+  context: { incarnation: 0, number: 0 },
+  read: 'index',
+});
 
 /** What a follower does, since only a leader may send entries. */
 export interface Takeover<M, N> {
@@ -17,7 +25,7 @@ export interface Takeover<M, N> {
 
 /**
  * A leader orders the first write, and its victims find the second in that entry. A follower tries one `takeover`. It
- * waits until it hears its leader and has executed its whole log: then it has a link, and knows the next free index.
+ * waits until it hears its leader and has executed its whole log: then it knows the next free index.
  */
 export function tellWordsInLog<M extends { readonly type: string }, N>(
   writes: TwoWrites,

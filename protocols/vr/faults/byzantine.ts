@@ -11,7 +11,7 @@ import { twoWordsLie } from '#protocols/shared/byzantine/two-words.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
-import { tellWordsInLog } from '#protocols/shared/log/two-words.ts';
+import { logProbe, tellWordsInLog } from '#protocols/shared/log/two-words.ts';
 import type { VrNote } from '../events.ts';
 import type { VrMessage } from '../messages.ts';
 import type { VrState } from '../state.ts';
@@ -57,6 +57,7 @@ const tellTwoWords: LieKind = twoWordsLie(
     tellsWords: 'posing as leader',
     forecast: () => `Each replica believes you, so the copies differ. ${oneLiarSufficesText}`,
   },
+  logProbe,
   (writes, { state, voters, self }) =>
     tellWordsInLog(writes, state, {
       tellsWords: true,

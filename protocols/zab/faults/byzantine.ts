@@ -12,7 +12,7 @@ import type { BehaviourKind, Lie } from '#protocols/shared/checking/behaviour.ts
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
-import { tellWordsInLog } from '#protocols/shared/log/two-words.ts';
+import { logProbe, tellWordsInLog } from '#protocols/shared/log/two-words.ts';
 import type { ZabNote } from '../events.ts';
 import type { ZabMessage } from '../messages.ts';
 import type { ZabState } from '../state.ts';
@@ -55,6 +55,7 @@ const tellTwoWords: LieKind = twoWordsLie(
     tellsWords: 'after an election',
     forecast: () => `Each replica believes you, so the copies differ. ${oneLiarSufficesText}`,
   },
+  logProbe,
   (writes, { state, voters, self }) => {
     const cheat = claimBestHistory(
       self,

@@ -42,6 +42,8 @@ interface Cores {
   readonly isVoter: boolean;
   /** The other voters that the lie is aimed at, unless wiped. It can name only those of the epoch's first roster. */
   readonly victims: readonly MemberId[];
+  /** For a lie with words: the other voters, which are told the first word, unless wiped. */
+  readonly rest: readonly MemberId[] | null;
   /** The other replicas that run, and get the liar's messages. */
   readonly reached: readonly Core[];
   readonly quorum: number;
@@ -58,11 +60,15 @@ function coresOf(room: SimulatedRoom, { id, run, forensics }: RoomSession): Core
     (seat, place) =>
       (places?.includes(place) ?? true) && !forensics.declarationOf(seat.id).lostDisk,
   );
+  const rest = voters.filter((voter) => voter !== id && !aimedAt.some((seat) => seat.id === voter));
   return {
     own: liar.summary,
     all: cores.map(({ summary }) => summary),
     isVoter: voters.includes(id),
     victims: voters.filter((voter) => voter !== id && aimedAt.some((seat) => seat.id === voter)),
+    rest: forensics.lying.at(-1)?.words
+      ? rest.filter((voter) => !forensics.declarationOf(voter).lostDisk)
+      : null,
     reached: cores.filter((core) => core !== liar && reaches(liar, core)),
     quorum: quorumOf(run),
   };
@@ -77,16 +83,17 @@ const lacksQuorum = ({ reached, quorum }: Cores): boolean =>
 const lacksLeader = ({ own, reached }: Cores): boolean =>
   [own, ...reached.map(({ summary }) => summary)].every(({ role }) => role !== 'leader');
 
-/** Whether a victim is away, and no victim but a leader is here. */
-function lacksVictim({ victims, reached }: Cores): boolean {
-  const here = reached.filter(({ id }) => victims.includes(id));
-  return here.length < victims.length && here.every(({ summary }) => summary.role === 'leader');
+/** Whether all victims are away, or all receivers of the first word. */
+function lacksVictim({ victims, rest, reached }: Cores): boolean {
+  const isAway = (side: readonly MemberId[]) =>
+    side.length > 0 && !reached.some(({ id }) => side.includes(id));
+  return isAway(victims) || isAway(rest ?? []);
 }
 
 /** What a first lie may wait for although people write, and whether that is really missing. */
 const obstacles: readonly (readonly [RegExp, (cores: Cores) => boolean])[] = [
   [/^the next view$/, (cores) => hasLeftAlone(cores) || lacksQuorum(cores)],
-  [/^a replica to lie to$/, ({ victims }) => victims.length === 0],
+  [/^a replica to lie to$/, ({ victims, rest }) => victims.length === 0 || rest?.length === 0],
   [/^your turn to lead$/, ({ own }) => own.role !== 'leader'],
   [/^another replica to lead$/, ({ own }) => own.role === 'leader'],
   [/^your replica to vote again$/, ({ own }) => own.assumptionBroken !== null],
@@ -154,7 +161,9 @@ function standingLieProblem(
   const isTrue = [headline, dock]
     .flatMap((text) => awaitedIn(text) ?? [])
     .every((awaited) => isReallyMissing(awaited, cores));
-  const isActiveAlone = dock.startsWith('You ') && !cores?.reached.length;
+  // Two words are told only once, so a later cut leaves them nothing to wait for.
+  const isOver = cores?.rest && liar.view?.forensics?.liar?.isTold;
+  const isActiveAlone = dock.startsWith('You ') && !cores?.reached.length && !isOver;
   const hasEffect =
     headlineOn(liar)?.claims.convicted.includes(session.id) || harmWords.test(headline);
   if (isTrue && !isActiveAlone && (hasEffect || awaitedIn(headline))) return null;

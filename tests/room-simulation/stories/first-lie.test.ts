@@ -176,7 +176,7 @@ describe('the drawing', () => {
         performAction(from, { type: 'setLink', fault: { peer: sessionOf(to).id, delayMs: 100 } });
       }
       await room.pass(1_700);
-      await startLying(room, ana, { what: 'PB24', to: [1, 3] });
+      await startLying(room, ana, { what: 'PB24', to: [ben, dan] });
       await expectConviction(room, ana);
       await room.pass(500);
       const drawn = present(drawingOn(ben));
@@ -235,7 +235,7 @@ describe('the drawing', () => {
   test('[PB23] shows both votes with each replica that got them', () =>
     inOrderedRoom(pbft, async (room, [ana, ben]) => {
       await room.pass(1_700);
-      startFirstLie(ben);
+      await startLying(room, ben, { what: 'PB23' });
       await expectConviction(room, ben);
       await room.pass(1_000);
       expect(drawingOn(ana)).toMatchObject({
@@ -252,7 +252,7 @@ describe('the drawing', () => {
       }
       sendPut(ben, { key: 'first', value: 'tea' });
       await waitFor(room, 5_000, () => replicaSummaryOf(ben).lastIndex > 0);
-      startFirstLie(ben, false);
+      await startLying(room, ben, { what: 'HB20' });
       await room.pass(4_000);
       await writeKey(room, ben, 'second', 15_000);
       await expectConviction(room, ben);
@@ -263,7 +263,10 @@ describe('the drawing', () => {
     inOrderedRoom({ protocol: 'raft', seats: 3 }, async (room) => {
       const leader = await waitForLeader(room, room.people);
       await writeKey(room, leader, 'first');
-      startFirstLie(leader);
+      await startLying(room, leader, {
+        what: 'RB5',
+        to: peopleExcept(room.people, leader).slice(0, 1),
+      });
       await room.pass(1_000);
       expect(ownLiarViewOn(leader)).toMatchObject({
         doing: 'You send a false command.',
@@ -324,7 +327,7 @@ describe('where no liar is tolerated', () => {
   const three = { seats: 3, keepWriting: true };
 
   // Paxos has no leader.
-  describe.each(protocolRows(['raft', 'vr', 'multipaxos', 'paxos', 'fastpaxos'], ['paxos']))(
+  describe.each(protocolRows(['raft', 'vr', 'zab', 'multipaxos', 'paxos', 'fastpaxos'], ['paxos']))(
     '%s',
     (protocol) => {
       test.each([0, 1, 2])('seat %i does harm that all screens show', (seat) =>
@@ -348,14 +351,8 @@ describe('where no liar is tolerated', () => {
         const { place, state, versions } = present(cards[0]);
         expect(harmIn(picture)).toMatchObject({ place: `entry ${place}` });
         expect([cards.length, state, versions.length]).toEqual([2, 'fork', 2]);
-        expect(versions.map(({ text }) => text).join()).toContain('chili');
+        expect(versions.map(({ text }) => text).join()).toContain('sushi');
       }
     }),
   );
-
-  // A follower of Zab obeys only the leader that it has helped to elect, so another follower cannot pose as one.
-  test('zab: the leader does harm that all screens show', () =>
-    inOrderedRoom({ ...three, protocol: 'zab' }, async (room) =>
-      expectHarm(room, await waitForLeader(room, room.people)),
-    ));
 });

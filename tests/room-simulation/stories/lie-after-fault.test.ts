@@ -131,7 +131,7 @@ describe.each(bySuiteSize({ quick: ['raft' as const], full: protocolRows(protoco
     test.each([
       ['it is cut off', /^a link to the others$/],
       ['the others have crashed', /to come back$/],
-      ['the others are wiped, and will not come back', /^a (follower|replica) to lie to$/],
+      ['the others are wiped, and will not come back', /^a replica to lie to$/],
     ])('a lie that waits says that %s', (fault, sentence) =>
       inOrderedRoom(rules, async (room, [ana]) => {
         if (fault === 'it is cut off') performAction(ana, { type: 'cutAll' });
@@ -150,21 +150,21 @@ describe.each(bySuiteSize({ quick: ['raft' as const], full: protocolRows(protoco
 
 test.each([
   [1, 'a replica to lie to'],
-  [2, 'a follower to lie to'],
-])('in a Raft of %i, the first lie waits for %s', (seats, awaited) =>
+  [2, 'told'],
+])('in a Raft of %i, the first lie ends as: %s', (seats, outcome) =>
   inOrderedRoom({ protocol: 'raft', seats }, async (room) => {
     const leader = await waitForLeader(room, room.people);
     const liar = room.people.find((one) => one !== leader) ?? leader;
-    expect(await expectFirstLie(room, liar)).toBe(awaited);
+    expect(await expectFirstLie(room, liar)).toBe(outcome);
   }),
 );
 
-test('in a Raft of 3, a lie to a wiped follower waits for another follower, and not for its return', () =>
+test('in a Raft of 3, a word for a wiped follower waits for another replica, and not for its return', () =>
   inOrderedRoom({ protocol: 'raft', seats: 3 }, async (room) => {
     const leader = await waitForLeader(room, room.people);
     const [liar, victim] = peopleExcept(room.people, leader);
     performAction(present(victim), { type: 'crash' });
     performAction(present(victim), { type: 'restartWiped' });
     await room.pass(10_000);
-    expect(await expectFirstLie(room, present(liar))).toBe('a follower to lie to');
+    expect(await expectFirstLie(room, present(liar))).toBe('a replica to lie to');
   }));

@@ -9,7 +9,7 @@ import { parseFuzzPlan } from '../fuzzer/plan.ts';
 import { playFuzzPlan } from '../fuzzer/play-plan.ts';
 import { press, startLying, startNextEpoch, writeKey } from './helpers/actions.ts';
 import { ownLiarViewOn } from './helpers/evidence.ts';
-import { peopleExcept, sessionOf, viewOf, waitForLeader } from './helpers/screen.ts';
+import { peopleExcept, seatOn, sessionOf, viewOf, waitForLeader } from './helpers/screen.ts';
 import { expectOnScreens, expectText, inOrderedRoom } from './helpers/story.ts';
 
 const plans = [
@@ -58,8 +58,8 @@ test('a lie is told and drawn only when its victim is back', () =>
   inOrderedRoom({ protocol: 'raft', seats: 3 }, async (room) => {
     const leader = await waitForLeader(room, room.people);
     const victim = present(peopleExcept(room.people, leader)[0]);
-    startFirstLie(leader);
     await press(room, victim, 'Crash');
+    startFirstLie(leader, { victims: [present(seatOn(leader, victim)).index], accomplices: [] });
     await expectOnScreens(
       room,
       [leader],
@@ -70,9 +70,8 @@ test('a lie is told and drawn only when its victim is back', () =>
     await room.pass(12_000);
     expect(ownLiarViewOn(leader).isTold).toBe(false);
     await press(room, victim, 'Restart');
-    await room.pass(2_000);
-    await writeKey(room, leader, 'cake');
-    const receiversOn = () => viewOf(leader).lie?.versions.flatMap(({ to }) => to);
+    const receiversOn = () =>
+      viewOf(leader).lie?.versions.find(({ value }) => value === 'sushi')?.to;
     await expectOnScreens(room, [leader], receiversOn, [sessionOf(victim).id]);
   }));
 

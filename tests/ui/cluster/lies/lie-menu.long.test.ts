@@ -1,6 +1,7 @@
 /** The menu of lies: what it offers first, and what it does not offer. */
 import { describe, expect, test } from 'vitest';
 import { quietWorld, stepsAt, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
+import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import { frontLiesCount, lieGroupsOf, loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
@@ -40,9 +41,12 @@ describe.each(protocolsWithLies)('%s', (name) => {
 
   test('the first lie waits for nothing but a command, and every lie reads as a sentence', async () => {
     const menu = await loadLieMenu(name);
-    const occasionOf = (isLeader: boolean) => present(menu({ ...room, isLeader })[0]).waitsFor;
-    expect(['command', 'leading']).toContain(occasionOf(true));
-    expect(['command', 'following']).toContain(occasionOf(false));
+    for (const isLeader of [true, false]) {
+      const { waitsFor, tellsWords } = present(menu({ ...room, isLeader })[0]);
+      // Two words wait for no other client.
+      expect(tellsWords !== undefined).toBe(hasLog(protocolNamed(name)));
+      if (!tellsWords) expect(['command', isLeader ? 'leading' : 'following']).toContain(waitsFor);
+    }
     for (const { title } of nonEmpty(menu({ ...room, isLeader: true }))) {
       // An imperative: no article, no condition, and no verb in the third person.
       expect(lieInPresentTense(title)).toMatch(/^You (?!(an?|as|the|when) |\w*[^s]s )[a-z]+ /);

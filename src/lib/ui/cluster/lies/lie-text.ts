@@ -87,9 +87,18 @@ function obstacleText({ needsOwnVote }: LieDescription, situation: LiarSituation
 }
 
 /** Names the victim that the lie still lacks; `null` if it has one, or needs none because it targets clients. */
-function missingVictimText(
+function missingVictimText(lie: LieDescription, situation: LiarSituation): string | null {
+  const { seat, seats, victims } = situation;
+  const missing = missingOneOfText(victims, lie, situation);
+  // Each of two words needs a receiver.
+  const rest = lie.tellsWords ? seats.filter((one) => one !== seat && !victims.includes(one)) : [];
+  return missing ?? (rest.length > 0 ? missingOneOfText(rest, lie, situation) : null);
+}
+
+function missingOneOfText(
+  victims: readonly SeatView[],
   lie: LieDescription,
-  { seat, seats, victims, protocol }: LiarSituation,
+  { seat, seats, protocol }: LiarSituation,
 ): string | null {
   const unreached = unreachedFrom(seat.id, seats);
   const isAway = ({ id }: SeatView): boolean => unreached.includes(id);

@@ -1,9 +1,10 @@
 /** What the headline says on each screen, and that it is true: fuzzer/headline-check.ts reads the cores, and writes. */
 import { describe, expect, test } from 'vitest';
 import { pbftLie } from '#protocols/pbft/faults/lie-ids.ts';
-import { hasLog, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { leadershipOf } from '#ui/cluster/headline/claims.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
+import { logProtocols } from '../../protocols/fixtures/harnesses.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
@@ -211,7 +212,7 @@ test('under Raft the headline names the harm, and the same people go on under PB
     sendCommand(ben, 'put lunch = rice');
     await expectOnScreens(room, room.people, topicOn, 'harm');
     expect(wordsOn(ben)).toMatch(
-      /^The logs differ: .* admits? a lie. .* nobody can prove it. .* Ana can start a new cluster, or switch/,
+      /^The copies differ: .* chili.* admits? a lie. .* nobody can prove it. .* Ana can start a new cluster, or switch/,
     );
     expect(room.people.map(offerOn)).toEqual(['pbft', null, null]);
 
@@ -275,7 +276,7 @@ test.each(protocols)(
     ),
 );
 
-test.each(protocolRows(protocolNames.filter((name) => hasLog(protocolNamed(name)))))(
+test.each(protocolRows(logProtocols))(
   '%s: lossy links hide neither a crash nor a standstill',
   (protocol) =>
     inOrderedRoom({ protocol, keepWriting: true }, async (room, [ana, ben, cleo, dan]) => {

@@ -67,7 +67,7 @@ test('a latecomer gets the carried store, although all the others have reloaded'
 test('a room writes by itself, and its founder grants a latecomer', () =>
   inRoom(
     async (room, [ana]) => {
-      await waitFor(room, screenWaitMsMax, () => storeKeysOn(ana).length >= 2);
+      await waitFor(room, screenWaitMsMax, () => storeKeysOn(ana).includes('lunch'));
       room.invite();
       await room.pass(3_000);
       expect((await expectSameLogs(room, [ana])).join()).toContain('add a new writer');

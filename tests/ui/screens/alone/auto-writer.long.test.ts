@@ -88,7 +88,7 @@ test('it rests after a person’s write and after a lie with two words, until a 
   applyActions(timeline, { type: 'crash', machine: 4, write: 'lost' });
   expect(writesWithin(500)).toBe(1);
 
-  const behaviour = { what: raftLie.poseAsLeader, to: [1], with: [], when: null };
+  const behaviour = { what: raftLie.equivocate, to: [1], with: [], when: null };
   applyActions(timeline, {
     type: 'turn',
     machine: 0,

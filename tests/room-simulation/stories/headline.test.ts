@@ -212,7 +212,7 @@ test('under Raft the headline names the harm, and the same people go on under PB
     sendCommand(ben, 'put lunch = rice');
     await expectOnScreens(room, room.people, topicOn, 'harm');
     expect(wordsOn(ben)).toMatch(
-      /^The copies differ: .* chili.* admits? a lie. .* nobody can prove it. .* Ana can start a new cluster, or switch/,
+      /^The copies differ: .* chili.* admits? a lie. .* nobody can prove it. Ana can start a new cluster, or switch/,
     );
     expect(room.people.map(offerOn)).toEqual(['pbft', null, null]);
 

@@ -273,7 +273,7 @@ describe('the drawing', () => {
         waitsFor: 'the next command',
       });
       expect(drawingOn(leader)).toBeNull();
-      await writeKey(room, leader, 'second');
+      await writeKey(room, present(peopleExcept(room.people, leader)[1]), 'second');
       await room.pass(1_000);
       const drawn = present(drawingOn(leader));
       expect(drawn).toMatchObject({ isSigned: false, isProven: false, comparisons: [] });

@@ -218,3 +218,15 @@ test.each(staged)('%s: new words tell a new lie', (protocol) =>
     );
   }),
 );
+
+test('[T6] the words are neither in the declaration of the lie, nor in an anonymous saved run', () =>
+  inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben, cleo]) => {
+    tell(ben, [cleo]);
+    await expectOnScreens(room, [ana], convictedNamesOn, ['Ben']);
+    const { behaviours } = sessionOf(ana).forensics.declarationOf(sessionOf(ben).id);
+    const { file } = await saveRun(room, ana, { anonymous: true });
+    for (const text of [JSON.stringify(behaviours), gunzipText(file)]) {
+      expect(text).toContain('PB24');
+      expect(text).not.toMatch(new RegExp(words.join('|')));
+    }
+  }));

@@ -14,10 +14,10 @@ export const storedFormats = {
   /** The format of a seat's IndexedDB database, and of the browser storage items whose keys contain the seat's id. */
   seatDisk: { name: 'seat', version: 11 },
   /** A saved run. This version also covers runs within a workshop's file, and the `past` of a script. */
-  savedRun: { name: 'saved run', version: 3 },
+  savedRun: { name: 'saved run', version: 4 },
   transcript: { name: 'transcript', version: 3 },
   /** A script in a URL. Raise the version also when the simulator plays the same script differently. */
-  scriptLink: { name: 'link', version: 5 },
+  scriptLink: { name: 'link', version: 6 },
 } as const satisfies Record<string, StoredFormat>;
 
 /**

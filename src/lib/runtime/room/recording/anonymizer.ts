@@ -77,7 +77,8 @@ export class Anonymizer {
       }
       case 'lies': {
         const { lies } = this.#vocabulary;
-        return { ...line, behaviours: line.behaviours.filter(({ what }) => lies.includes(what)) };
+        const known = line.behaviours.filter(({ what }) => lies.includes(what));
+        return { ...line, behaviours: known.map(({ words: _words, ...behaviour }) => behaviour) };
       }
       case 'device':
       case 'end':

@@ -45,7 +45,7 @@ export async function waitForPrimary(
 }
 
 /** Goes from the open sheet *Lie* to the three lies in front. Without a log, the sheet begins with them. */
-export async function showOtherLies(page: Page): Promise<void> {
+async function showOtherLies(page: Page): Promise<void> {
   await expect(buttonNamed(page, 'Start lying')).toBeVisible();
   const other = buttonNamed(page, 'Other lies');
   if (await other.isVisible()) await press(other);

@@ -64,9 +64,8 @@ export async function startLying(
   await showOtherLies(page);
   await press(page.getByRole('button', { name: 'More lies' }));
   const radio = page.locator(`input[type=radio][value=${what}]`);
-  await radio.waitFor({ state: 'attached' });
-  const heading = page.locator('details:not([open])', { has: radio }).locator('summary');
-  if (await heading.isVisible()) await press(heading);
+  const groups = page.getByRole('region', { name: 'What do you attack?' }).getByRole('button');
+  for (const group of await groups.all()) if (!(await radio.isVisible())) await press(group);
   await press(radio);
   for (const [group, names] of [
     [/^Lie to \(/, to],

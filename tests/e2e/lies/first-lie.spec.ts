@@ -83,7 +83,10 @@ test('Start lying is in sight in small windows, also among all lies, which have 
     await expect(buttonNamed(page, 'Start lying')).toBeInViewport({ ratio: 1 });
     await press(buttonNamed(page, 'More lies'));
     await expect(lies.getByRole('radio')).toHaveCount(3);
-    await lies.locator('summary', { hasText: 'Votes and promises' }).press('Enter');
+    await lies.getByRole('button', { name: /^Votes and promises/ }).press('Enter');
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Space');
+    await expect(lies.getByRole('radio', { checked: true })).toBeFocused();
     await expect(lies.getByRole('radio', { name: 'Vote with a false share' })).toBeVisible();
     await expect(lies).not.toContainText(/\b(G|HB|MU)\d+\b/);
     await expect(buttonNamed(page, 'Start lying')).toBeInViewport({ ratio: 1 });

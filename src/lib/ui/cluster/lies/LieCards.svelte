@@ -45,9 +45,9 @@
   }
 </script>
 
-{#snippet card({ id, title, forecast, isProvable }: LieMenuItem)}
+{#snippet card({ id, title, forecast, isProvable }: LieMenuItem, radioName: string)}
   <label class:chosen={id === what}>
-    <input type="radio" name={group} value={id} bind:group={what} />
+    <input type="radio" name={radioName} value={id} bind:group={what} />
     <span class="words">
       <strong><Text value={title} /></strong>
       {#if liar.lying.some((lie) => lie.what === id)}<span class="tone-fail">on</span>{/if}
@@ -78,8 +78,10 @@
 
 <div class="picker stack tight">
   <fieldset class="cards" aria-label="The lie">
-    {#each shown as lie (lie.id)}{@render card(lie)}{/each}
-    {#if showsAll}<LieGroups lies={lies.slice(frontLiesCount)} chosen={what} {card} />{/if}
+    {#each shown as lie (lie.id)}{@render card(lie, group)}{/each}
+    {#if showsAll && lies.length > frontLiesCount}
+      <LieGroups lies={lies.slice(frontLiesCount)} chosen={what} {card} />
+    {/if}
   </fieldset>
   {#if onWrite}
     <button class="write quiet compact" type="button" onclick={onWrite}>
@@ -115,7 +117,7 @@
     background: var(--surface);
   }
 
-  .cards > label {
+  label:has([type='radio']) {
     gap: var(--s2);
     padding: var(--s1) var(--s2);
     line-height: 1.3;

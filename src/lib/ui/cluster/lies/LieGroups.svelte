@@ -1,51 +1,42 @@
 <script lang="ts">
-  import { type Snippet, untrack } from 'svelte';
-  import Text from '#ui/base/translation/Text.svelte';
+  import type { Snippet } from 'svelte';
+  import { pluralize } from '#ui/base/kit/text/amounts.ts';
+  import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import { lieGroupsOf, type LieMenuItem } from './lie-and-bug-menus.ts';
 
   /** The lies behind *More lies*, grouped by what they attack. One group is open at a time. */
   interface Props {
     readonly lies: readonly LieMenuItem[];
-    /** The id of the chosen lie. Its group is open at first, and names it while it is closed. */
+    /** The id of the chosen lie. Its group names it. */
     readonly chosen: string;
-    readonly card: Snippet<[LieMenuItem]>;
+    /** Draws a lie with the name of its radio group. Each group has its own, so that the Tab key enters it. */
+    readonly card: Snippet<[LieMenuItem, string]>;
   }
   const { lies, chosen, card }: Props = $props();
   const name = $props.id();
-  const chosenAtFirst = untrack(() => chosen);
+  let openTitle = $state<string | null>(null);
+
+  const reveal = (groups: HTMLElement) => groups.scrollIntoView({ block: 'start' });
 </script>
 
-<p class="small soft">More lies, by what they attack:</p>
-{#each lieGroupsOf(lies) as group (group.title)}
-  {@const picked = group.lies.find(({ id }) => id === chosen)}
-  <details {name} open={group.lies.some(({ id }) => id === chosenAtFirst)}>
-    <summary>
-      <Text value={group.title} />
-      <span class="soft number"><Text value="({group.lies.length})" /></span>
-      {#if picked}<span class="picked small"><Text value="Chosen: {picked.title}" /></span>{/if}
-    </summary>
-    <div class="cards">
-      {#each group.lies as lie (lie.id)}{@render card(lie)}{/each}
-    </div>
-  </details>
-{/each}
+<section aria-labelledby="{name}-heading" {@attach reveal}>
+  <p id="{name}-heading" class="small soft">What do you attack?</p>
+  {#each lieGroupsOf(lies) as { title, lies: members } (title)}
+    <Disclosure
+      look="setting"
+      {title}
+      summary={members.find(({ id }) => id === chosen)?.title ?? pluralize(members.length, 'lie')}
+      bind:isOpen={() => openTitle === title, (isOpen) => (openTitle = isOpen ? title : null)}
+    >
+      <div class="cards">
+        {#each members as lie (lie.id)}{@render card(lie, name)}{/each}
+      </div>
+    </Disclosure>
+  {/each}
+</section>
 
 <style>
   p {
-    margin-top: var(--s2);
-  }
-
-  summary {
-    padding-inline: var(--s2);
-    font-weight: var(--semibold);
-  }
-
-  .picked {
-    display: block;
-    font-weight: normal;
-  }
-
-  [open] .picked {
-    display: none;
+    padding: var(--s2) var(--s1) var(--s1);
   }
 </style>

@@ -265,9 +265,9 @@ export function ownLieLine(situation: Situation): HeadlineLine | null {
   if (liar && wait) {
     const isAlone = leftAloneOf(situation).includes(you);
     const reason = sentences(
-      liar.isTold && leadershipSentence(situation),
       room?.writing !== 'on' && liar.press,
       liar.doing.replace(/^You/, 'Then you'),
+      liar.isTold && leadershipSentence(situation),
       absenceSentences(situation, situation.voters)[0],
       isAlone && 'Only you have left this view. You vote again when the others leave it too.',
     );

@@ -13,14 +13,14 @@
     readonly card: Snippet<[LieMenuItem, string]>;
   }
   const { lies, chosen, card }: Props = $props();
-  const name = $props.id();
+  const group = $props.id();
   let openTitle = $state<string | null>(null);
 
   const reveal = (groups: HTMLElement) => groups.scrollIntoView({ block: 'start' });
 </script>
 
-<section aria-labelledby="{name}-heading" {@attach reveal}>
-  <p id="{name}-heading" class="small soft">What do you attack?</p>
+<section aria-labelledby="{group}-heading" {@attach reveal}>
+  <p id="{group}-heading" class="small soft">What do you attack?</p>
   {#each lieGroupsOf(lies) as { title, lies: members } (title)}
     <Disclosure
       look="setting"
@@ -29,7 +29,7 @@
       bind:isOpen={() => openTitle === title, (isOpen) => (openTitle = isOpen ? title : null)}
     >
       <div class="cards">
-        {#each members as lie (lie.id)}{@render card(lie, name)}{/each}
+        {#each members as lie (lie.id)}{@render card(lie, group)}{/each}
       </div>
     </Disclosure>
   {/each}

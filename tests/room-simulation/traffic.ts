@@ -82,7 +82,7 @@ class TrafficTally {
 }
 
 /** Calls `listener` before each call of a method of `prototype`. Returns a function that stops this. */
-function watch<Name extends string, T extends Record<Name, (...input: never[]) => void>>(
+export function watch<Name extends string, T extends Record<Name, (...input: never[]) => void>>(
   prototype: T,
   name: Name,
   listener: (self: T, ...input: Parameters<T[Name]>) => void,

@@ -93,6 +93,13 @@ describe('the trace of a replica', () => {
     expect(numbers()).toEqual(range(501 - routineTraceEventsMax, 500));
   });
 
+  test('keeps the step that began a write, however many answers follow it', () => {
+    const { made, numbers } = publisher();
+    made.add(applying(1, 1));
+    for (const number of range(2, 40)) made.add(step(number));
+    expect(numbers()).toEqual([1, ...range(42 - routineTraceEventsMax, 40)]);
+  });
+
   test('gives screens time to read a large batch, but never delays notes', () => {
     const { made, numbers } = publisher();
     for (const number of range(1, routineTraceEventsMax)) made.add(applying(number, 600));

@@ -57,6 +57,7 @@ import { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
 import { roomSplitViewOf } from '#ui/screens/groups/room-split-view.ts';
 import { storeViewOf } from '#ui/cluster/model/store-view.ts';
 import { PictureHistory } from '#ui/screens/room/picture-history.ts';
+import { SlowWrite } from '#ui/screens/room/slow-write.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
@@ -112,6 +113,7 @@ export class RoomScreen {
     () => this.#platform.clock.wallClock() - this.#platform.clock.now(),
   );
   readonly #commands = new CommandHistory();
+  readonly #slowWrite: SlowWrite;
   readonly #eventLogger: EventLogger;
   /** The current epoch's cluster, as its traces show it; `null` before the first epoch. */
   #liveCluster: LiveCluster | null = null;
@@ -137,6 +139,9 @@ export class RoomScreen {
       broadcast: (order) => this.session.broadcast(order),
       pageClock: this.#platform.clock,
     });
+    this.#slowWrite = new SlowWrite(this.session.id, this.#platform.clock, () =>
+      this.#redraw.now(),
+    );
     const { moderation } = this.session;
     this.#filter = createTextFilter(moderation);
     this.#tagging = new UntrustedTextTagger(moderation);
@@ -181,6 +186,7 @@ export class RoomScreen {
   close(): void {
     for (const stop of this.#stop) stop();
     this.#redraw.close();
+    this.#slowWrite.end();
     this.timeTravel.close();
     this.lessons.close();
     for (const controller of this.activities.all) controller.close();
@@ -269,6 +275,9 @@ export class RoomScreen {
     if (id === null) return;
     const tagged = this.#tagging.data(commandSchema, command, self, self);
     this.#commands.sent(id, tagged, this.#platform.clock.now());
+    // With the timeouts *Lecture*, every message is really delayed, so a write is slow already.
+    const isFast = this.session.run?.setting.timing.flightTicks === 0;
+    if (isFast && command.op !== 'get') this.#slowWrite.sent(id);
   }
 
   #onLinkSet({ peer, cut }: LinkFault): void {
@@ -304,6 +313,7 @@ export class RoomScreen {
         this.#advance(Infinity);
         this.#begin(event.run);
         this.#commands.forgetWaiting();
+        this.#slowWrite.end();
         this.session.moderation.writers.save(
           this.#platform.tabStorage,
           this.#writersKey,
@@ -318,6 +328,7 @@ export class RoomScreen {
         break;
       case 'settled':
         this.#commands.answered(event, this.#platform.clock.now());
+        this.#slowWrite.answered(event);
         break;
       case 'changed':
         this.#lies?.update(() =>
@@ -378,7 +389,7 @@ export class RoomScreen {
   /** Applies all trace updates that can be shown at `now`. */
   #advance(now: number): void {
     this.#forgetRemoved();
-    this.#liveCluster?.advance(now, this.#platform.clock.now());
+    this.#slowWrite.addSteps(this.#liveCluster?.advance(now, this.#platform.clock.now()) ?? []);
     this.#cluster?.checkForFork(isEpochUnsafe(this.session));
     this.#commands.settle(this.#eventLogger.committed, now, this.#liveCluster?.patienceMs ?? 0);
   }
@@ -480,7 +491,7 @@ export class RoomScreen {
       ...botSeatsOf(session, seats, mayOrder ? bots : null),
     };
     this.#history.keep(view, now, seatTrackers.sent);
-    return view;
+    return { ...view, slowWrite: this.#slowWrite.update(view, now) };
   }
 
   get #cluster(): ClusterTracker | undefined {

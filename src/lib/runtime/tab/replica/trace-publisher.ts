@@ -100,9 +100,21 @@ export class TracePublisher<M, S, N> {
       if (effect.type === 'note' && this.#notes.length < ownNotesMax) this.#notes.push(effect.note);
     const routine = this.#isRoutine(event);
     this.#hasWork ||= event.effects.some(({ type }) => type === 'persist' || type === 'apply');
-    const events = routine ? this.#routine : this.#notable;
-    events.push(event);
-    if (events.length > (routine ? routineTraceEventsMax : notableMax)) events.shift();
+    (routine ? this.#routine : this.#notable).push(event);
+    if (this.#notable.length > notableMax) this.#notable.shift();
+    if (this.#routine.length > routineTraceEventsMax) this.#dropRoutine();
+  }
+
+  /**
+   * Drops the oldest routine event. During a write, an old one that sends and executes nothing goes first: a leader of
+   * seven gets more answers than a batch holds, and the writer's screen needs the step that sent the entry.
+   */
+  #dropRoutine(): void {
+    const older = this.#hasWork ? this.#routine.slice(0, routineTraceEventsMax / 2) : [];
+    const silent = older.findIndex(({ effects }) =>
+      effects.every(({ type }) => type !== 'send' && type !== 'apply'),
+    );
+    this.#routine.splice(Math.max(0, silent), 1);
   }
 
   /** Takes all notes since the last call, up to a limit. Routine ones are not sampled, because lessons count them. */

@@ -11,6 +11,8 @@
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { headlineOf } from './headline.ts';
   import { type HeadlineRemedy, titleText } from './line.ts';
+  import { phaseCaptionOf, type WriteProgress } from './phase-caption.ts';
+  import PhaseList from './PhaseList.svelte';
   import { HeadlineHolder } from './reading-time.ts';
   import type { HeadlinePicture } from './situation.ts';
 
@@ -21,6 +23,8 @@
   interface Props {
     /** The cluster state that the stage shows: the current one, or a past one during time travel. */
     readonly picture: HeadlinePicture;
+    /** How far a write has played in slow motion. The caption of its phase covers the headline. */
+    readonly slowWrite?: WriteProgress | null | undefined;
     /** The current header of the live room, even if the picture shows the past. */
     readonly room?: RoomHeader | null | undefined;
     /** The current lies of this screen's replica, even if the picture shows the past. */
@@ -40,6 +44,7 @@
   }
   const {
     picture,
+    slowWrite = null,
     room = null,
     liar = null,
     isSubjective = false,
@@ -93,7 +98,21 @@
   });
 </script>
 
-<div class="headline" class:wall={isWall} {@attach !isWall && fitToHeight}>
+<div
+  class="headline"
+  class:wall={isWall}
+  class:covered={slowWrite}
+  {@attach !isWall && fitToHeight}
+>
+  <!-- Phases change too fast to be read aloud, so they are outside the status. -->
+  {#if slowWrite}
+    {@const { title, remark, names } = phaseCaptionOf(slowWrite, picture)}
+    <div class="phase">
+      <p class="title"><Text value={title} /></p>
+      <p class="reason"><Text value={remark} /></p>
+      <PhaseList {names} current={slowWrite.current} />
+    </div>
+  {/if}
   <div role="status" data-headline={shown.topic}>
     <p class="title">
       <span class={shown.tone}><Text value={shown.title[0]} /></span>
@@ -140,6 +159,22 @@
   [role='status'],
   .reason {
     display: inline;
+  }
+
+  /* The headline keeps its place and its size below the caption, and a button that gets the focus shows again. */
+  .covered {
+    position: relative;
+  }
+
+  .phase {
+    position: absolute;
+    z-index: 1;
+    inset: 0;
+    background: var(--surface);
+  }
+
+  .covered:has(:global(:focus-visible)) .phase {
+    display: none;
   }
 
   .title {

@@ -21,6 +21,7 @@
   import RoomNotices from './RoomNotices.svelte';
   import RoomSheets, { type RoomSheet } from './RoomSheets.svelte';
   import type { RoomView, RoomActions } from './room-view.ts';
+  import { presentPictureOf } from './slow-write.ts';
 
   /** The screen of a running room. The app passes in its own parts, such as lessons and editors, as snippets. */
   interface Props {
@@ -65,7 +66,7 @@
 
   const timeTravel = getTimeTravel();
   const past = $derived(timeTravel().picture);
-  const picture = $derived(past ?? view);
+  const picture = $derived(past ?? presentPictureOf(view));
   /** The facilitator's actions are disabled while the user views the past. */
   const mayOrder = $derived(header.facilitator && !past);
   const pendingSteps = $derived(past ? null : view.pendingSteps);
@@ -130,7 +131,8 @@
   {/snippet}
   {#snippet headline()}
     <Headline
-      {picture}
+      picture={past ?? view}
+      slowWrite={past ? null : view.slowWrite?.progress}
       room={header}
       liar={view.forensics?.liar}
       onProof={() => layout.inspect('Lies')}

@@ -8,6 +8,7 @@ import {
   CausalOrderBuffer,
   causalWaitMsOf,
   type SeatUpdate,
+  type TracedStep,
 } from '#ui/cluster/model/events/causal-order.ts';
 import { sanitizeSeatUpdate } from '#ui/cluster/model/events/sanitize-update.ts';
 import type { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
@@ -57,10 +58,12 @@ export class LiveCluster {
     return !this.#order.waiting.every((one) => this.tracker.isRepeated(one));
   }
 
-  /** Applies the buffered updates that can be shown at `now`. Pass `Infinity` to flush the buffer. */
-  advance(now: number, shownAt = now): void {
+  /** Applies the buffered updates that can be shown at `now`, and returns their steps. `Infinity` flushes the buffer. */
+  advance(now: number, shownAt = now): readonly TracedStep[] {
     this.#order.patienceMs = causalWaitMsOf(this.#epoch.membership.voters.length);
-    this.tracker.addCut(this.#order.next(now), shownAt);
+    const cut = this.#order.next(now);
+    this.tracker.addCut(cut, shownAt);
+    return cut.steps;
   }
 
   /** Discards all that a member sent, after a facilitator removed it. Returns `false` if it was already removed. */

@@ -21,11 +21,14 @@ import type { RecordedStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
 import type { RoomSplitView } from '#ui/screens/groups/room-split-view.ts';
 import type { LobbyView } from '#ui/screens/lobby/lobby-view.ts';
 import type { PeopleSheetView } from '#ui/panels/people/people-view.ts';
+import type { SlowWriteView } from './slow-write.ts';
 
 /** All data of a room's screen, published as a whole. */
 export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleSheetView {
   readonly header: RoomHeader;
   readonly events: readonly EventLogLine[];
+  /** The person's own write in slow motion; `null` unless one plays. `seats` and `flights` always are the present. */
+  readonly slowWrite: SlowWriteView | null;
   /** The space–time diagram; `null` before the first epoch. */
   readonly steps: SpaceTimeView | null;
   /** Whether this screen gets only some of the other replicas' messages while its inspector is closed. */

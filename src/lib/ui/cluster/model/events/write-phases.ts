@@ -1,0 +1,206 @@
+/**
+ * Finds the messages of one write in the replicas' traces, and sorts them into phases. A message's summary does not name
+ * its write. But each step names the message that caused it, so the write's messages are those that follow from its
+ * request.
+ *
+ * Each message comes from the trace of its sender. A phase counts only if a receiver's trace confirms one of its
+ * messages, so a false trace cannot add a phase with invented ones (T4).
+ */
+import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
+import type { TracedStep } from './causal-order.ts';
+import { messagesSentBy } from './message-matcher.ts';
+
+export interface TracedWrite {
+  readonly writer: MemberId;
+  /** The position at which the write was executed, from its answer. */
+  readonly index: number;
+}
+
+export interface PhaseMessage {
+  readonly from: ReplicaId;
+  readonly to: ReplicaId;
+  readonly message: MessageSummary;
+}
+
+/** Messages of one kind and one term or view, at most one on each link. */
+export interface WritePhase {
+  readonly messages: readonly [PhaseMessage, ...PhaseMessage[]];
+  /** Whether the messages only tell their receivers that the write is committed, as a heartbeat of Raft does. */
+  readonly isCommitNotification: boolean;
+}
+
+interface Sent extends PhaseMessage {
+  readonly step: TracedStep;
+}
+
+/** The longest chain of causes that is followed. A false trace could close it into a circle. */
+const causesMax = 32;
+
+const kindOf = ({ name, term, shape, heavy }: MessageSummary): string =>
+  [name, term, shape, heavy].join();
+
+export const executesWrite = ({ event }: TracedStep, { index }: TracedWrite): boolean =>
+  event.effects.some((effect) => effect.type === 'apply' && effect.index === index);
+
+/** Links each step to the message that caused it. */
+class Causes {
+  readonly sent: readonly Sent[];
+  readonly #messages = new Map<TracedStep, Sent>();
+  readonly #parents = new Map<TracedStep, TracedStep>();
+  readonly #received: ReadonlySet<Sent>;
+  /** The steps of which another replica has received a message. */
+  readonly #confirmed: ReadonlySet<TracedStep>;
+
+  /** @param steps in the order in which each replica took them */
+  constructor(steps: readonly TracedStep[]) {
+    this.sent = steps.flatMap((step) =>
+      messagesSentBy(step.from, step.event).map((one) => ({ ...one, from: step.from, step })),
+    );
+    const byId = new Map(
+      this.sent.map((one) => {
+        const { from, to, step, message } = one;
+        return [[from, to, step.incarnation, step.event.number, kindOf(message)].join(), one];
+      }),
+    );
+    const toSelf = new Map<string, TracedStep>();
+    for (const step of steps) {
+      const { cause, effects } = step.event;
+      if (cause.type === 'receive') {
+        const kind = kindOf(cause.message);
+        const sent = byId.get([cause.from, step.from, cause.sentIn, kind].join());
+        const parent = cause.from === step.from ? toSelf.get(step.from + kind) : sent?.step;
+        if (parent) this.#parents.set(step, parent);
+        if (sent) this.#messages.set(step, sent);
+      }
+      for (const effect of effects) {
+        if (effect.type === 'send' && effect.to.includes(step.from))
+          toSelf.set(step.from + kindOf(effect.message), step);
+      }
+    }
+    this.#received = new Set(this.#messages.values());
+    this.#confirmed = new Set([...this.#received].map(({ step }) => step));
+  }
+
+  /** The message of another replica that `step` received. */
+  messageOf(step: TracedStep): Sent | undefined {
+    return this.#messages.get(step);
+  }
+
+  isReceived(sent: Sent): boolean {
+    return this.#received.has(sent);
+  }
+
+  /** A proposal needs a receiver that confirms its step. Otherwise a false trace could pass for the leader's. */
+  isCredible({ message, step }: Sent): boolean {
+    return message.shape !== 'request' || this.#confirmed.has(step);
+  }
+
+  /** `step`, the step that caused it, and so on. */
+  chainOf(step: TracedStep): readonly TracedStep[] {
+    const chain = [step];
+    let parent = this.#parents.get(step);
+    while (parent && chain.length < causesMax) {
+      chain.push(parent);
+      parent = this.#parents.get(parent);
+    }
+    return chain;
+  }
+
+  /** The messages between replicas that led from one of `origins` to `step`, newest first; `null` if none led to it. */
+  pathTo(step: TracedStep, origins: ReadonlySet<TracedStep>): readonly Sent[] | null {
+    const chain = this.chainOf(step);
+    const end = chain.findIndex((one) => origins.has(one));
+    return end < 0 ? null : chain.slice(0, end).flatMap((one) => this.messageOf(one) ?? []);
+  }
+}
+
+/**
+ * The phases of `write` in their causal order: the message that caused another one is in an earlier phase. Empty if the
+ * traces do not show how the write led to an execution.
+ *
+ * @param steps the steps since the write was sent, in the order in which each replica took them
+ */
+export function writePhasesOf(
+  steps: readonly TracedStep[],
+  write: TracedWrite,
+): readonly WritePhase[] {
+  const causes = new Causes(steps);
+  const executions = firstOfEachSeat(steps.filter((step) => executesWrite(step, write)));
+  const origins = originsOf(steps, write, { causes, executions });
+  if (!executions.some((step) => causes.pathTo(step, origins))) return [];
+
+  const lastMessages = new Set(executions.flatMap((step) => causes.messageOf(step) ?? []));
+  const follows = ({ step }: Sent): boolean => causes.pathTo(step, origins) !== null;
+  const isBeforeExecution = ({ from, step }: Sent): boolean =>
+    executions.every((one) => one.from !== from || step.event.number < one.event.number);
+  const isNeeded = (sent: Sent): boolean =>
+    lastMessages.has(sent) || (causes.isReceived(sent) && isBeforeExecution(sent));
+  // After the request, a message without a term or view is no phase. For example, it fetches a block that is late.
+  const isOfPhase = ({ message, step }: Sent): boolean =>
+    message.term !== null || origins.has(step);
+  const ofWrite = causes.sent.filter(
+    (sent) => lastMessages.has(sent) || (follows(sent) && causes.isCredible(sent)),
+  );
+
+  const phases: WritePhase[] = [];
+  const earlier = new Set<Sent>();
+  for (const group of groupsOf(ofWrite.filter(isOfPhase)).filter((some) => some.some(isNeeded))) {
+    const ready = group.filter(({ step }) => {
+      const cause = causes.pathTo(step, origins)?.find(isOfPhase);
+      return !cause || earlier.has(cause);
+    });
+    const [first, ...rest] = ready.map(({ from, to, message }) => ({ from, to, message }));
+    if (!first) continue;
+    phases.push({ messages: [first, ...rest], isCommitNotification: !ready.some(follows) });
+    for (const sent of group) earlier.add(sent);
+  }
+  return [...lastMessages].some((sent) => earlier.has(sent)) ? phases : [];
+}
+
+const firstOfEachSeat = (steps: readonly TracedStep[]): readonly TracedStep[] => [
+  ...new Map(steps.toReversed().map((step) => [step.from, step])).values(),
+];
+
+/**
+ * The steps with which the write began: those that got its request. If the request had to wait for an earlier write, a
+ * message of that write caused its proposal. Then the proposal is the last message with a payload before an execution.
+ */
+function originsOf(
+  steps: readonly TracedStep[],
+  { writer }: TracedWrite,
+  { causes, executions }: { readonly causes: Causes; readonly executions: readonly TracedStep[] },
+): ReadonlySet<TracedStep> {
+  const requests = steps.filter(
+    ({ event: { cause } }) =>
+      cause.type === 'request' && cause.first.some((request) => request.writer === writer),
+  );
+  const lastRequests = new Set(firstOfEachSeat(requests.toReversed()));
+  if (executions.some((step) => causes.pathTo(step, lastRequests))) return lastRequests;
+  const proposals = executions.flatMap((execution) => {
+    const messages = causes.chainOf(execution).flatMap((step) => causes.messageOf(step) ?? []);
+    return messages.find(({ message }) => message.shape === 'request' && message.heavy)?.step ?? [];
+  });
+  return new Set([...lastRequests, ...proposals]);
+}
+
+/**
+ * Groups messages by their kind; a second one on the same link belongs to a later group. The groups are sorted by the
+ * median of their Lamport times, because a slow replica may still send one kind while a quorum sends the next.
+ */
+function groupsOf(messages: readonly Sent[]): readonly (readonly Sent[])[] {
+  const counts = new Map<string, number>();
+  const groups = new Map<string, Sent[]>();
+  for (const sent of messages) {
+    const onLink = [sent.from, sent.to, kindOf(sent.message)].join();
+    const count = (counts.get(onLink) ?? 0) + 1;
+    counts.set(onLink, count);
+    const key = [kindOf(sent.message), count].join();
+    groups.set(key, [...(groups.get(key) ?? []), sent]);
+  }
+  const medianOf = (group: readonly Sent[]): number => {
+    const times = group.map(({ step }) => step.event.lamport).sort((a, b) => a - b);
+    return times[(times.length - 1) >> 1] ?? 0;
+  };
+  return [...groups.values()].sort((a, b) => medianOf(a) - medianOf(b));
+}

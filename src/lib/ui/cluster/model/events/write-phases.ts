@@ -4,7 +4,7 @@
  * request.
  *
  * Each message comes from the trace of its sender. A phase counts only if a receiver's trace confirms one of its
- * messages, so a false trace cannot add a phase with invented ones (T4).
+ * messages, so a false trace cannot make a phase of invented ones (T4).
  */
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -115,6 +115,12 @@ class Causes {
   }
 }
 
+interface Traces {
+  readonly causes: Causes;
+  /** The step in which each replica executed the write. */
+  readonly executions: readonly TracedStep[];
+}
+
 /**
  * The phases of `write` in their causal order: the message that caused another one is in an earlier phase. Empty if the
  * traces do not show how the write led to an execution.
@@ -132,10 +138,6 @@ export function writePhasesOf(
 
   const lastMessages = new Set(executions.flatMap((step) => causes.messageOf(step) ?? []));
   const follows = ({ step }: Sent): boolean => causes.pathTo(step, origins) !== null;
-  const isBeforeExecution = ({ from, step }: Sent): boolean =>
-    executions.every((one) => one.from !== from || step.event.number < one.event.number);
-  const isNeeded = (sent: Sent): boolean =>
-    lastMessages.has(sent) || (causes.isReceived(sent) && isBeforeExecution(sent));
   // After the request, a message without a term or view is no phase. For example, it fetches a block that is late.
   const isOfPhase = ({ message, step }: Sent): boolean =>
     message.term !== null || origins.has(step);
@@ -145,7 +147,8 @@ export function writePhasesOf(
 
   const phases: WritePhase[] = [];
   const earlier = new Set<Sent>();
-  for (const group of groupsOf(ofWrite.filter(isOfPhase)).filter((some) => some.some(isNeeded))) {
+  for (const group of groupsOf(ofWrite.filter(isOfPhase))) {
+    if (!leadsToExecution(group, { causes, executions })) continue;
     const ready = group.filter(({ step }) => {
       const cause = causes.pathTo(step, origins)?.find(isOfPhase);
       return !cause || earlier.has(cause);
@@ -169,7 +172,7 @@ const firstOfEachSeat = (steps: readonly TracedStep[]): readonly TracedStep[] =>
 function originsOf(
   steps: readonly TracedStep[],
   { writer }: TracedWrite,
-  { causes, executions }: { readonly causes: Causes; readonly executions: readonly TracedStep[] },
+  { causes, executions }: Traces,
 ): ReadonlySet<TracedStep> {
   const requests = steps.filter(
     ({ event: { cause } }) =>
@@ -182,6 +185,21 @@ function originsOf(
     return messages.find(({ message }) => message.shape === 'request' && message.heavy)?.step ?? [];
   });
   return new Set([...lastRequests, ...proposals]);
+}
+
+/**
+ * Whether the write needed `group`, unlike the answers to the news of its commit. Answers count only if two replicas
+ * gave them, unless the cluster has no more.
+ */
+function leadsToExecution(group: readonly Sent[], { causes, executions }: Traces): boolean {
+  const isInTime = (sent: Sent): boolean =>
+    executions.some((one) => causes.messageOf(one) === sent) ||
+    executions.every(({ from, event }) => from !== sent.from || sent.step.event.number < event.number);
+  const inTime = group.filter(isInTime);
+  const areAnswers = group.every(({ message }) => message.shape !== 'request');
+  const sendersMin = areAnswers && executions.length > 2 ? 2 : 1;
+  const senders = new Set(inTime.map(({ from }) => from));
+  return senders.size >= sendersMin && inTime.some((sent) => causes.isReceived(sent));
 }
 
 /**

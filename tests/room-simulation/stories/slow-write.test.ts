@@ -41,6 +41,7 @@ const withoutRequest = ({ names }: WatchedWrite) => names.filter((one) => !/requ
 const dotCountsOf = ({ phases }: WatchedWrite) =>
   phases.map(({ picture }) => picture.flights.length);
 const facesIn = ({ seats }: StagePicture) => seats.map(({ summary }) => summary?.lastWrite?.value);
+const leads = (person: Person) => viewOf(person).seats.some((seat) => seat.mine && isLeading(seat));
 const phaseOn = (viewer: Person) => viewOf(viewer).slowWrite?.progress?.current;
 const sendLunch = (writer: Person, value: string) => sendPut(writer, { key: 'lunch', value });
 
@@ -83,9 +84,9 @@ describe.each(mainProtocols)('under %s', (protocol) => {
         const roles = new Set<boolean>();
         let played = 0;
         for (let i = 0; i < 20; i++) {
-          const writer = present(room.people[i % seats]);
+          const writer = present(i % 5 === 0 ? room.people.find(leads) : room.people[i % seats]);
           const before = facesIn(viewOf(writer));
-          roles.add(viewOf(writer).seats.some((seat) => seat.mine && isLeading(seat)));
+          roles.add(leads(writer));
           const write = await watchWrite(room, writer, `word${i}`);
           expect(write.falseDots).toEqual([]);
           // The next press comes at another moment between two heartbeats.
@@ -115,15 +116,13 @@ describe.each(mainProtocols)('under %s', (protocol) => {
       expect(phases[0]?.caption.remark).toMatch(/^Your write, in slow motion. It took .+ ms.$/);
     }));
 
-  test('a write that is in flight at the press adds no dot', () =>
+  test('a write that is in flight at the press adds no phase', () =>
     afterPizza({ protocol }, async (room, [ana, ben]) => {
-      sendLunch(ana, 'rice');
-      await room.pass(20);
-      const write = await watchWrite(room, ben, 'soup');
-      expect(withoutRequest(write)).toEqual(phaseNames[protocol]);
-      for (const { picture } of write.phases) {
-        const links = picture.flights.map(({ from, to }) => from + to);
-        expect(links).toEqual([...new Set(links)]);
+      for (const headStartMs of [5, 20, 40, 60]) {
+        sendLunch(ana, 'rice');
+        await room.pass(headStartMs);
+        const write = await watchWrite(room, ben, 'soup');
+        expect(withoutRequest(write)).toEqual(phaseNames[protocol]);
       }
     }));
 

@@ -277,7 +277,7 @@ export class RoomScreen {
     this.#commands.sent(id, tagged, this.#platform.clock.now());
     // With the timeouts *Lecture*, every message is really delayed, so a write is slow already.
     const isFast = this.session.run?.setting.timing.flightTicks === 0;
-    if (isFast && command.op !== 'get') this.#slowWrite.sent(id);
+    if (isFast && tagged.op !== 'get') this.#slowWrite.sent(id, tagged);
   }
 
   #onLinkSet({ peer, cut }: LinkFault): void {

@@ -67,6 +67,7 @@
   const timeTravel = getTimeTravel();
   const past = $derived(timeTravel().picture);
   const picture = $derived(past ?? presentPictureOf(view));
+  const slowWrite = $derived(past ? null : view.slowWrite);
   /** The facilitator's actions are disabled while the user views the past. */
   const mayOrder = $derived(header.facilitator && !past);
   const pendingSteps = $derived(past ? null : view.pendingSteps);
@@ -132,7 +133,7 @@
   {#snippet headline()}
     <Headline
       picture={past ?? view}
-      slowWrite={past ? null : view.slowWrite?.progress}
+      slowWrite={slowWrite?.progress}
       room={header}
       liar={view.forensics?.liar}
       onProof={() => layout.inspect('Lies')}
@@ -159,6 +160,7 @@
       onPartition={mayOrder ? actions.partition : undefined}
       onLink={past ? undefined : (fault) => actions.perform({ type: 'setLink', fault })}
       {seatActions}
+      dotValue={slowWrite?.value}
       wording={isPlain ? plainWording : undefined}
     />
   {/snippet}

@@ -4,6 +4,7 @@
  */
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
@@ -39,6 +40,8 @@ const stepsPerSeatMax = 128;
 
 /** What the stage draws in place of the present seats and messages. */
 export interface SlowWriteView extends Pick<StagePicture, 'seats' | 'flights'> {
+  /** The value that is written, which gives the dots their colour; `null` if the command has none. */
+  readonly value: string | null;
   /** `null` while the stage waits for the traces. */
   readonly progress: WriteProgress | null;
 }
@@ -56,6 +59,7 @@ export function presentPictureOf(
 interface PendingWrite {
   /** The id that its answer will have. */
   readonly id: number;
+  readonly value: string | null;
   readonly sentAt: number;
   /** The last picture before the press. */
   readonly before: LivePicture;
@@ -89,12 +93,13 @@ export class SlowWrite {
   }
 
   /** The person has sent a write. It takes the place of one that still plays. */
-  sent(id: number): void {
+  sent(id: number, command: Command): void {
     this.end();
     const before = this.#latest;
     if (!before || before.seats.length > seatsMax || !isCalm(before, before)) return;
     const sentAt = this.#clock.now();
-    this.#write = { id, sentAt, before, steps: new Map(), answer: null, playback: null };
+    const value = 'value' in command ? command.value : null;
+    this.#write = { id, value, sentAt, before, steps: new Map(), answer: null, playback: null };
   }
 
   answered(answer: SettledCommand): void {
@@ -128,11 +133,11 @@ export class SlowWrite {
   }
 
   #viewOf(write: PendingWrite, live: LivePicture, now: number): SlowWriteView | null {
-    const { before, sentAt } = write;
+    const { value, before, sentAt } = write;
     const waitEnd = sentAt + traceWaitMsMax;
     if (!write.playback && now < waitEnd && !this.#isTraced(write)) {
       this.#redrawAt(waitEnd);
-      return { seats: withSummaries(live.seats, before.seats), flights: [], progress: null };
+      return { seats: withSummaries(live.seats, before.seats), flights: [], value, progress: null };
     }
     const playback = (write.playback ??= this.#playbackOf(write, live, now));
     if (!playback) return null;
@@ -144,7 +149,7 @@ export class SlowWrite {
     if (now >= phaseEnd) return null;
     this.#redrawAt(phaseEnd);
     const progress = { phases, current, latencyMs };
-    if (!phase) return { seats: withSummaries(live.seats, after), flights: [], progress };
+    if (!phase) return { seats: withSummaries(live.seats, after), flights: [], value, progress };
     const flights = phase.messages.map((message, i): InFlightMessage => ({
       ...message,
       // The ids of ordinary dots are positive.
@@ -153,20 +158,29 @@ export class SlowWrite {
       durationMs: flightShare * phaseMs,
     }));
     const seats = seatsBeforeExecution(before, after, phases.slice(0, current + 1));
-    return { seats: withSummaries(live.seats, seats), flights, progress };
+    return { seats: withSummaries(live.seats, seats), flights, value, progress };
   }
 
   /** Whether the write has its answer, and every seat has reported its execution. */
   #isTraced({ answer, before, steps }: PendingWrite): boolean {
     if (!answer) return false;
-    const write = { writer: this.#self, index: answer.index };
-    return before.seats.every(({ id }) => steps.get(id)?.some((one) => executesWrite(one, write)));
+    return before.seats.every(({ id }) =>
+      steps.get(id)?.some((one) => executesWrite(one, answer.index)),
+    );
   }
 
-  #playbackOf({ answer, steps }: PendingWrite, live: LivePicture, now: number): Playback | null {
+  #playbackOf(
+    { answer, before, steps }: PendingWrite,
+    live: LivePicture,
+    now: number,
+  ): Playback | null {
     if (!answer) return null;
     const { index, latencyMs } = answer;
-    const phases = writePhasesOf([...steps.values()].flat(), { writer: this.#self, index });
+    const writer = this.#self;
+    const entry = summaryIn(live.seats, writer)?.log.findLast((one) => one.writer === writer);
+    const isNew = entry && entry.index > (summaryIn(before.seats, writer)?.commitIndex ?? 0);
+    const write = { writer, index, term: isNew ? entry.term : undefined };
+    const phases = writePhasesOf([...steps.values()].flat(), write);
     if (phases.length === 0 || phases.length > phasesMax) return null;
     const phaseMs = Math.min(phaseMsMax, Math.floor(phasesMsMax / phases.length));
     return { phases, latencyMs, startedAt: now, phaseMs, after: live.seats };

@@ -1,7 +1,7 @@
 /**
  * Finds the messages of one write in the replicas' traces, and sorts them into phases. A message's summary does not name
  * its write. But each step names the message that caused it, so the write's messages are those that follow from its
- * request.
+ * request and its proposal.
  *
  * Each message comes from the trace of its sender. A phase counts only if a receiver's trace confirms one of its
  * messages, so a false trace cannot make a phase of invented ones (T4).
@@ -15,6 +15,8 @@ export interface TracedWrite {
   readonly writer: MemberId;
   /** The position at which the write was executed, from its answer. */
   readonly index: number;
+  /** The term or view of its entry, if a log shows it. */
+  readonly term: number | undefined;
 }
 
 export interface PhaseMessage {
@@ -40,7 +42,7 @@ const causesMax = 32;
 const kindOf = ({ name, term, shape, heavy }: MessageSummary): string =>
   [name, term, shape, heavy].join();
 
-export const executesWrite = ({ event }: TracedStep, { index }: TracedWrite): boolean =>
+export const executesWrite = ({ event }: TracedStep, index: number): boolean =>
   event.effects.some((effect) => effect.type === 'apply' && effect.index === index);
 
 /** Links each step to the message that caused it. */
@@ -132,15 +134,18 @@ export function writePhasesOf(
   write: TracedWrite,
 ): readonly WritePhase[] {
   const causes = new Causes(steps);
-  const executions = firstOfEachSeat(steps.filter((step) => executesWrite(step, write)));
-  const origins = originsOf(steps, write, { causes, executions });
+  const executions = firstOfEachSeat(steps.filter((step) => executesWrite(step, write.index)));
+  const requests = requestsOf(steps, write);
+  const proposals = proposalsOf(write, { causes, executions });
+  const origins = proposals.size > 0 ? proposals : requests;
   if (!executions.some((step) => causes.pathTo(step, origins))) return [];
 
   const lastMessages = new Set(executions.flatMap((step) => causes.messageOf(step) ?? []));
-  const follows = ({ step }: Sent): boolean => causes.pathTo(step, origins) !== null;
+  const follows = ({ message, step }: Sent): boolean =>
+    (message.term === null && requests.has(step)) || causes.pathTo(step, origins) !== null;
   // After the request, a message without a term or view is no phase. For example, it fetches a block that is late.
   const isOfPhase = ({ message, step }: Sent): boolean =>
-    message.term !== null || origins.has(step);
+    message.term !== null || requests.has(step);
   const ofWrite = causes.sent.filter(
     (sent) => lastMessages.has(sent) || (follows(sent) && causes.isCredible(sent)),
   );
@@ -165,26 +170,39 @@ const firstOfEachSeat = (steps: readonly TracedStep[]): readonly TracedStep[] =>
   ...new Map(steps.toReversed().map((step) => [step.from, step])).values(),
 ];
 
-/**
- * The steps with which the write began: those that got its request. If the request had to wait for an earlier write, a
- * message of that write caused its proposal. Then the proposal is the last message with a payload before an execution.
- */
-function originsOf(
+/** The last step of each replica that got a request of the writer. */
+function requestsOf(
   steps: readonly TracedStep[],
   { writer }: TracedWrite,
-  { causes, executions }: Traces,
 ): ReadonlySet<TracedStep> {
   const requests = steps.filter(
     ({ event: { cause } }) =>
       cause.type === 'request' && cause.first.some((request) => request.writer === writer),
   );
-  const lastRequests = new Set(firstOfEachSeat(requests.toReversed()));
-  if (executions.some((step) => causes.pathTo(step, lastRequests))) return lastRequests;
+  return new Set(firstOfEachSeat(requests.toReversed()));
+}
+
+/**
+ * The steps that proposed the write, found backwards from its executions. Its request may have waited for an earlier
+ * write. Then the causes also contain the proposal of that write, so the newest of that kind counts.
+ */
+function proposalsOf(
+  { term }: TracedWrite,
+  { causes, executions }: Traces,
+): ReadonlySet<TracedStep> {
+  const hasPayload = ({ message }: Sent): boolean =>
+    message.shape === 'request' &&
+    message.heavy &&
+    message.term !== null &&
+    (term === undefined || message.term === term);
+  const sent = causes.sent.filter((one) => hasPayload(one) && causes.isCredible(one));
   const proposals = executions.flatMap((execution) => {
-    const messages = causes.chainOf(execution).flatMap((step) => causes.messageOf(step) ?? []);
-    return messages.find(({ message }) => message.shape === 'request' && message.heavy)?.step ?? [];
+    const [, ...earlier] = causes.chainOf(execution);
+    const payloads = earlier.flatMap((step) => sent.filter((one) => one.step === step));
+    const name = payloads.at(-1)?.message.name;
+    return payloads.find(({ message }) => message.name === name)?.step ?? [];
   });
-  return new Set([...lastRequests, ...proposals]);
+  return new Set(proposals);
 }
 
 /**
@@ -194,7 +212,9 @@ function originsOf(
 function leadsToExecution(group: readonly Sent[], { causes, executions }: Traces): boolean {
   const isInTime = (sent: Sent): boolean =>
     executions.some((one) => causes.messageOf(one) === sent) ||
-    executions.every(({ from, event }) => from !== sent.from || sent.step.event.number < event.number);
+    executions.every(
+      ({ from, event }) => from !== sent.from || sent.step.event.number < event.number,
+    );
   const inTime = group.filter(isInTime);
   const areAnswers = group.every(({ message }) => message.shape !== 'request');
   const sendersMin = areAnswers && executions.length > 2 ? 2 : 1;

@@ -42,20 +42,26 @@
     readonly onLink?: ((fault: LinkFaultChange) => void) | undefined;
     /** Extra buttons for the popover of a pressed replica. Pressing one closes the popover and unmounts the snippet. */
     readonly seatActions?: Snippet<[SeatView]> | undefined;
+    /** The value that all messages are about, if there is one. The dots then have its colour. */
+    readonly dotValue?: string | null | undefined;
     /** Labels to use instead of the protocol's own terms. */
     readonly wording?: RingWording | undefined;
     /** Whether the ring is on a wall. It then marks no replica as "you", and uses no small text. */
     readonly isWall?: boolean;
   }
-  const { picture, onOpen, onPartition, onLink, seatActions, wording, isWall }: Props = $props();
+  const { picture, onOpen, onPartition, onLink, seatActions, dotValue, wording, isWall }: Props =
+    $props();
   const { seats, flights, lie } = $derived(picture);
   const { quorum, partition } = $derived(picture.header);
 
   const room = getRoomProtocol();
   const timeTravel = getTimeTravel();
   const clock = $derived(timeTravel().clock);
-  const otherValues = $derived(lie?.versions.flatMap(({ value }) => value ?? []) ?? []);
+  const otherValues = $derived(
+    [...(lie?.versions.map(({ value }) => value) ?? []), dotValue].flatMap((value) => value ?? []),
+  );
   const ring = new RingState(() => ({ seats, partition, otherValues }));
+  const plainColour = $derived(wording?.hasEras === false ? 'var(--term-0)' : undefined);
   const nameOf = (id: ReplicaId): string => seats.find((seat) => seat.id === id)?.name ?? '?';
   const cuts = $derived(
     describeCutLinks(
@@ -215,7 +221,7 @@
       {radius}
       {clock}
       isBare={wording !== undefined}
-      hasEras={wording?.hasEras ?? true}
+      colour={dotValue ? ring.faces.colourOf(dotValue) : plainColour}
       isFaint={Boolean(lie)}
     />
     {#if dragged && draggedSeat}

@@ -15,8 +15,8 @@
     readonly isFaint?: boolean;
     /** Whether to omit the messages' letters. */
     readonly isBare?: boolean;
-    /** Whether each message dot has the colour of its term or view. Otherwise, all dots have one colour. */
-    readonly hasEras?: boolean;
+    /** The colour of all dots. By default, each has the colour of its term or view. */
+    readonly colour?: string | undefined;
   }
   const {
     flights,
@@ -25,12 +25,11 @@
     clock,
     isFaint = false,
     isBare = false,
-    hasEras = true,
+    colour,
   }: Props = $props();
 
   /** The maximum number of message dots drawn. More would add no information, and would slow down a phone. */
   const dotsMax = 120;
-  const colour = $derived(hasEras ? undefined : 'var(--term-0)');
 </script>
 
 <svg class:faint={isFaint} aria-hidden="true">

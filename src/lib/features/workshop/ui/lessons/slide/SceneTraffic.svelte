@@ -62,7 +62,7 @@
       radius={diameter / 2}
       {clock}
       isBare
-      hasEras={false}
+      colour="var(--term-0)"
     />
   {/if}
 </div>

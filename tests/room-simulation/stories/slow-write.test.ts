@@ -20,9 +20,10 @@ import type { Person } from '../person.ts';
 import { type RoomSetup, sendPut, type SimulatedRoom } from '../simulated-room.ts';
 import { watch } from '../traffic.ts';
 import { cutOff, press, sendCommand, startLying, storeValue } from './helpers/actions.ts';
+import { peopleInGroup, splitIntoGroups } from './helpers/groups.ts';
 import { peopleExcept, sessionOf, viewOf, waitForLeader } from './helpers/screen.ts';
 import { type WatchedWrite, watchWrite } from './helpers/slow-write.ts';
-import { inOrderedRoom, inRoom, plainDevices, waitFor } from './helpers/story.ts';
+import { inLobby, inOrderedRoom, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 
 const playMsMax = phasesMsMax + executionMs;
 /** Time for the first election, and for its news to reach every screen. */
@@ -170,6 +171,17 @@ test.each(['multipaxos', 'vr', 'zab', 'tendermint', 'jolteon', 'basichotstuff'] 
       expect(falseDots).toEqual([]);
     }),
 );
+
+test('a write plays on the phone of a group', () =>
+  inLobby(
+    async (room) => {
+      await splitIntoGroups(room, 'raft', [3, 3]);
+      const write = await watchWrite(room, present(peopleInGroup(room, 1)[0]), 'soup');
+      expect(withoutRequest(write)).toEqual(phaseNames.raft);
+      expect(write.falseDots).toEqual([]);
+    },
+    { people: plainDevices(7) },
+  ));
 
 describe('a fault ends the slow motion at once', () => {
   type Fault = (room: SimulatedRoom, writer: Person, other: Person) => unknown;

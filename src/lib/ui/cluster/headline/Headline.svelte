@@ -173,6 +173,10 @@
     background: var(--surface);
   }
 
+  .phase .reason {
+    margin-right: var(--s2);
+  }
+
   .covered:has(:global(:focus-visible)) .phase {
     display: none;
   }

@@ -23,7 +23,7 @@
     display: inline-flex;
     flex-wrap: wrap;
     gap: 0 var(--s1);
-    margin: 0 0 0 var(--s2);
+    margin: 0;
     padding: 0;
     list-style: none;
   }

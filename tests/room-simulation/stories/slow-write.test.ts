@@ -12,7 +12,7 @@ import {
   executionMs,
   phasesMsMax,
   presentPictureOf,
-  traceWaitMsMax,
+  preparationMsMax,
 } from '#ui/screens/room/slow-write.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
@@ -61,7 +61,7 @@ function afterPizza(
     async (room, [ana, ben, cleo]) => {
       await room.pass(settleMs);
       await storeValue(room, ana, 'lunch', 'pizza');
-      await room.pass(traceWaitMsMax + playMsMax);
+      await room.pass(preparationMsMax + playMsMax);
       await story(room, [ana, ben, cleo]);
     },
     { people: plainDevices(4), ...setup },
@@ -198,7 +198,7 @@ describe('a fault ends the slow motion at once', () => {
     inOrderedRoom({ protocol: 'pbft' }, async (room, [, ben, cleo]) => {
       await room.pass(settleMs);
       sendLunch(ben, 'soup');
-      await waitFor(room, traceWaitMsMax, () => phaseOn(ben) === 0);
+      await waitFor(room, preparationMsMax, () => phaseOn(ben) === 0);
       await present(faults[name])(room, ben, cleo);
       await room.pass(redrawDelayMsMax);
       expect(viewOf(ben).slowWrite).toBeNull();
@@ -210,7 +210,7 @@ describe('a fault ends the slow motion at once', () => {
       const leader = await waitForLeader(room, room.people);
       const writer = present(peopleExcept(room.people, leader)[0]);
       sendLunch(writer, 'soup');
-      await waitFor(room, traceWaitMsMax, () => phaseOn(writer) === 0);
+      await waitFor(room, preparationMsMax, () => phaseOn(writer) === 0);
       const operation = { type: 'transferLeadership', to: sessionOf(writer).id } as const;
       sessionOf(leader).controls.perform({ type: 'operate', operation });
       await room.pass(redrawDelayMsMax);
@@ -246,7 +246,7 @@ test.each([
     await waitFor(room, 30_000, () => viewOf(ana).seats.some(isLeading));
     await room.pass(settleMs);
     sendCommand(ana, command);
-    await room.pass(traceWaitMsMax / 2);
+    await room.pass(preparationMsMax / 2);
     expect(viewOf(ana).slowWrite).toBeNull();
   }, setup),
 );

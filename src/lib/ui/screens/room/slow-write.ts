@@ -25,7 +25,7 @@ import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 /** With more seats, nobody can follow the dots of an all-to-all phase. */
 const seatsMax = 7;
 /** The stage waits this long for the answer and the traces. Then it plays what it has, or shows the present. */
-export const traceWaitMsMax = 2_000;
+export const preparationMsMax = 2_000;
 /** The phases share this time, but none takes longer than `phaseMsMax`. */
 export const phasesMsMax = 5_200;
 const phaseMsMax = 1_200;
@@ -134,7 +134,7 @@ export class SlowWrite {
 
   #viewOf(write: PendingWrite, live: LivePicture, now: number): SlowWriteView | null {
     const { value, before, sentAt } = write;
-    const waitEnd = sentAt + traceWaitMsMax;
+    const waitEnd = sentAt + preparationMsMax;
     if (!write.playback && now < waitEnd && !this.#isTraced(write)) {
       this.#redrawAt(waitEnd);
       return { seats: withSummaries(live.seats, before.seats), flights: [], value, progress: null };

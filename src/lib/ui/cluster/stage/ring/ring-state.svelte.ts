@@ -19,6 +19,8 @@ export interface RingInput {
   readonly seats: readonly SeatView[];
   readonly partition: PartitionSides | null;
   readonly lie?: DrawnLie | null;
+  /** The value of a write whose messages the ring draws. */
+  readonly dotValue?: string | null | undefined;
 }
 
 /** With more seats, the label “follower” is omitted, so that the important statuses stand out. */
@@ -47,11 +49,12 @@ export class RingState {
   readonly isCrowd = $derived(this.#seats.length > fewSeatsMax);
   readonly cutOff = $derived(cutOffIdsOf(this.sides));
   readonly faces = $derived.by(() => {
-    const { versions = [], outcomes } = this.#input().lie ?? {};
+    const { lie, dotValue } = this.#input();
+    const values = [...(lie?.versions.map(({ value }) => value) ?? []), dotValue];
     return facesOf(
       this.#seats,
-      versions.flatMap(({ value }) => value ?? []),
-      outcomes,
+      values.flatMap((value) => value ?? []),
+      lie?.outcomes,
     );
   });
   /** The height below the ring and its legend that the caption of a lie takes, in px. */

@@ -1,0 +1,244 @@
+/**
+ * Finds the messages of one write in the replicas' traces, and sorts them into phases. A message's summary does not name
+ * its write. But each step names the message that caused it, so the write's messages are those that follow from its
+ * request and its proposal.
+ *
+ * Each message comes from the trace of its sender. A phase counts only if a receiver's trace confirms one of its
+ * messages, so a false trace cannot make a phase of invented ones (T4).
+ */
+import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
+import type { TracedStep } from './causal-order.ts';
+import { messagesSentBy } from './message-matcher.ts';
+
+export interface TracedWrite {
+  readonly writer: MemberId;
+  /** The position at which the write was executed, from its answer. */
+  readonly index: number;
+  /** The term or view of its entry, if a log shows it. */
+  readonly term: number | undefined;
+}
+
+export interface PhaseMessage {
+  readonly from: ReplicaId;
+  readonly to: ReplicaId;
+  readonly message: MessageSummary;
+}
+
+/** Messages of one kind and one term or view, at most one on each link. */
+export interface WritePhase {
+  readonly messages: readonly [PhaseMessage, ...PhaseMessage[]];
+  /** Whether the messages only tell their receivers that the write is committed, as a heartbeat of Raft does. */
+  readonly isCommitNotification: boolean;
+}
+
+interface Sent extends PhaseMessage {
+  readonly step: TracedStep;
+}
+
+/** The longest chain of causes that is followed. A false trace could close it into a circle. */
+const causesMax = 32;
+
+const kindOf = ({ name, term, shape, heavy }: MessageSummary): string =>
+  [name, term, shape, heavy].join();
+
+export const executesWrite = ({ event }: TracedStep, index: number): boolean =>
+  event.effects.some((effect) => effect.type === 'apply' && effect.index === index);
+
+/** Links each step to the message that caused it. */
+class Causes {
+  readonly sent: readonly Sent[];
+  readonly #messages = new Map<TracedStep, Sent>();
+  readonly #parents = new Map<TracedStep, TracedStep>();
+  readonly #received: ReadonlySet<Sent>;
+  /** The steps of which another replica has received a message. */
+  readonly #confirmed: ReadonlySet<TracedStep>;
+
+  /** @param steps in the order in which each replica took them */
+  constructor(steps: readonly TracedStep[]) {
+    this.sent = steps.flatMap((step) =>
+      messagesSentBy(step.from, step.event).map((one) => ({ ...one, from: step.from, step })),
+    );
+    const byId = new Map(
+      this.sent.map((one) => {
+        const { from, to, step, message } = one;
+        return [[from, to, step.incarnation, step.event.number, kindOf(message)].join(), one];
+      }),
+    );
+    const toSelf = new Map<string, TracedStep>();
+    for (const step of steps) {
+      const { cause, effects } = step.event;
+      if (cause.type === 'receive') {
+        const kind = kindOf(cause.message);
+        const sent = byId.get([cause.from, step.from, cause.sentIn, kind].join());
+        const parent = cause.from === step.from ? toSelf.get(step.from + kind) : sent?.step;
+        if (parent) this.#parents.set(step, parent);
+        if (sent) this.#messages.set(step, sent);
+      }
+      for (const effect of effects) {
+        if (effect.type === 'send' && effect.to.includes(step.from))
+          toSelf.set(step.from + kindOf(effect.message), step);
+      }
+    }
+    this.#received = new Set(this.#messages.values());
+    this.#confirmed = new Set([...this.#received].map(({ step }) => step));
+  }
+
+  /** The message of another replica that `step` received. */
+  messageOf(step: TracedStep): Sent | undefined {
+    return this.#messages.get(step);
+  }
+
+  isReceived(sent: Sent): boolean {
+    return this.#received.has(sent);
+  }
+
+  /** A proposal needs a receiver that confirms its step. Otherwise a false trace could pass for the leader's. */
+  isCredible({ message, step }: Sent): boolean {
+    return message.shape !== 'request' || this.#confirmed.has(step);
+  }
+
+  /** `step`, the step that caused it, and so on. */
+  chainOf(step: TracedStep): readonly TracedStep[] {
+    const chain = [step];
+    let parent = this.#parents.get(step);
+    while (parent && chain.length < causesMax) {
+      chain.push(parent);
+      parent = this.#parents.get(parent);
+    }
+    return chain;
+  }
+
+  /** The messages between replicas that led from one of `origins` to `step`, newest first; `null` if none led to it. */
+  pathTo(step: TracedStep, origins: ReadonlySet<TracedStep>): readonly Sent[] | null {
+    const chain = this.chainOf(step);
+    const end = chain.findIndex((one) => origins.has(one));
+    return end < 0 ? null : chain.slice(0, end).flatMap((one) => this.messageOf(one) ?? []);
+  }
+}
+
+interface Traces {
+  readonly causes: Causes;
+  /** The step in which each replica executed the write. */
+  readonly executions: readonly TracedStep[];
+}
+
+/**
+ * The phases of `write` in their causal order: the message that caused another one is in an earlier phase. Empty if the
+ * traces do not show how the write led to an execution.
+ *
+ * @param steps the steps since the write was sent, in the order in which each replica took them
+ */
+export function writePhasesOf(
+  steps: readonly TracedStep[],
+  write: TracedWrite,
+): readonly WritePhase[] {
+  const causes = new Causes(steps);
+  const executions = firstOfEachSeat(steps.filter((step) => executesWrite(step, write.index)));
+  const requests = requestsOf(steps, write);
+  const proposals = proposalsOf(write, { causes, executions });
+  const origins = proposals.size > 0 ? proposals : requests;
+  if (!executions.some((step) => causes.pathTo(step, origins))) return [];
+
+  const lastMessages = new Set(executions.flatMap((step) => causes.messageOf(step) ?? []));
+  const follows = ({ message, step }: Sent): boolean =>
+    (message.term === null && requests.has(step)) || causes.pathTo(step, origins) !== null;
+  // After the request, a message without a term or view is no phase. For example, it fetches a block that is late.
+  const isOfPhase = ({ message, step }: Sent): boolean =>
+    message.term !== null || requests.has(step);
+  const ofWrite = causes.sent.filter(
+    (sent) => lastMessages.has(sent) || (follows(sent) && causes.isCredible(sent)),
+  );
+
+  const phases: WritePhase[] = [];
+  const earlier = new Set<Sent>();
+  for (const group of groupsOf(ofWrite.filter(isOfPhase))) {
+    if (!leadsToExecution(group, { causes, executions })) continue;
+    const ready = group.filter(({ step }) => {
+      const cause = causes.pathTo(step, origins)?.find(isOfPhase);
+      return !cause || earlier.has(cause);
+    });
+    const [first, ...rest] = ready.map(({ from, to, message }) => ({ from, to, message }));
+    if (!first) continue;
+    phases.push({ messages: [first, ...rest], isCommitNotification: !ready.some(follows) });
+    for (const sent of group) earlier.add(sent);
+  }
+  return [...lastMessages].some((sent) => earlier.has(sent)) ? phases : [];
+}
+
+const firstOfEachSeat = (steps: readonly TracedStep[]): readonly TracedStep[] => [
+  ...new Map(steps.toReversed().map((step) => [step.from, step])).values(),
+];
+
+/** The last step of each replica that got a request of the writer. */
+function requestsOf(
+  steps: readonly TracedStep[],
+  { writer }: TracedWrite,
+): ReadonlySet<TracedStep> {
+  const requests = steps.filter(
+    ({ event: { cause } }) =>
+      cause.type === 'request' && cause.first.some((request) => request.writer === writer),
+  );
+  return new Set(firstOfEachSeat(requests.toReversed()));
+}
+
+/**
+ * The steps that proposed the write, found backwards from its executions. Its request may have waited for an earlier
+ * write. Then the causes also contain the proposal of that write, so the newest of that kind counts.
+ */
+function proposalsOf(
+  { term }: TracedWrite,
+  { causes, executions }: Traces,
+): ReadonlySet<TracedStep> {
+  const hasPayload = ({ message }: Sent): boolean =>
+    message.shape === 'request' &&
+    message.heavy &&
+    message.term !== null &&
+    (term === undefined || message.term === term);
+  const sent = causes.sent.filter((one) => hasPayload(one) && causes.isCredible(one));
+  const proposals = executions.flatMap((execution) => {
+    const [, ...earlier] = causes.chainOf(execution);
+    const payloads = earlier.flatMap((step) => sent.filter((one) => one.step === step));
+    const name = payloads.at(-1)?.message.name;
+    return payloads.find(({ message }) => message.name === name)?.step ?? [];
+  });
+  return new Set(proposals);
+}
+
+/**
+ * Whether the write needed `group`, unlike the answers to the news of its commit. Answers count only if two replicas
+ * gave them, unless the cluster has no more.
+ */
+function leadsToExecution(group: readonly Sent[], { causes, executions }: Traces): boolean {
+  const isInTime = (sent: Sent): boolean =>
+    executions.some((one) => causes.messageOf(one) === sent) ||
+    executions.every(
+      ({ from, event }) => from !== sent.from || sent.step.event.number < event.number,
+    );
+  const inTime = group.filter(isInTime);
+  const areAnswers = group.every(({ message }) => message.shape !== 'request');
+  const sendersMin = areAnswers && executions.length > 2 ? 2 : 1;
+  const senders = new Set(inTime.map(({ from }) => from));
+  return senders.size >= sendersMin && inTime.some((sent) => causes.isReceived(sent));
+}
+
+/**
+ * Groups messages by their kind; a second one on the same link belongs to a later group. The groups are sorted by the
+ * median of their Lamport times, because a slow replica may still send one kind while a quorum sends the next.
+ */
+function groupsOf(messages: readonly Sent[]): readonly (readonly Sent[])[] {
+  const counts = new Map<string, number>();
+  const groups = new Map<string, Sent[]>();
+  for (const sent of messages) {
+    const onLink = [sent.from, sent.to, kindOf(sent.message)].join();
+    const count = (counts.get(onLink) ?? 0) + 1;
+    counts.set(onLink, count);
+    const key = [kindOf(sent.message), count].join();
+    groups.set(key, [...(groups.get(key) ?? []), sent]);
+  }
+  const medianOf = (group: readonly Sent[]): number => {
+    const times = group.map(({ step }) => step.event.lamport).sort((a, b) => a - b);
+    return times[(times.length - 1) >> 1] ?? 0;
+  };
+  return [...groups.values()].sort((a, b) => medianOf(a) - medianOf(b));
+}

@@ -1,21 +1,18 @@
 <script lang="ts">
-  import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
-  import { eraColour } from '#ui/base/kit/graphics/colours.ts';
+  import { valueColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { DemoEntryView } from './demo-cluster.ts';
 
-  /** The last commands of the log, each with a dot for every replica that has it. */
+  /** The last writes of the log, each with a dot for every replica that has it. */
   const { entries }: { readonly entries: readonly DemoEntryView[] } = $props();
-  const { firstEra } = getRoomProtocol().screen.terms;
 </script>
 
 <div class="log">
   <p class="small"><strong>The log</strong> <span class="soft">A dot is a copy.</span></p>
   <ol aria-label="The log">
-    {#each entries as { index, term, command, copies, isCommitted } (`${term}/${index}`)}
-      <li class:open={!isCommitted} style:--copy={eraColour(term, firstEra)}>
-        <code class="ellipsis" translate="no">{describeCommand(command).replace(/^put /, '')}</code>
+    {#each entries as { index, term, word, copies, isCommitted } (`${term}/${index}`)}
+      <li class:open={!isCommitted} style:--copy={valueColour(word)}>
+        <code class="ellipsis" translate="no">{word}</code>
         <span class="row">
           {#each copies as has, i (i)}<i class:has></i>{/each}
           <span class="unseen">

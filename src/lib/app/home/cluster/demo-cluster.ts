@@ -3,7 +3,6 @@
  * can run indefinitely.
  */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { EntrySummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
@@ -27,7 +26,8 @@ const headStartTicks = 30_000;
 export interface DemoEntryView {
   readonly index: number;
   readonly term: number;
-  readonly command: Command;
+  /** The word that it writes to `lunch`. */
+  readonly word: string;
   /** For each seat, whether its log has this entry. The disk of a crashed replica counts. */
   readonly copies: readonly boolean[];
   readonly isCommitted: boolean;
@@ -138,12 +138,12 @@ export class DemoCluster {
     const logs = seats.map(({ summary }) => summary?.log ?? []);
     const [newest = []] = logs.toSorted(newerFirst);
     const commands = newest.flatMap(({ index, term, batch: { command } }) =>
-      command ? { index, term, command } : [],
+      command?.op === 'put' ? { index, term, word: command.value } : [],
     );
-    return commands.slice(-entriesShown).map(({ index, term, command }) => ({
+    return commands.slice(-entriesShown).map(({ index, term, word }) => ({
       index,
       term,
-      command,
+      word,
       copies: logs.map((log) => log.some((own) => own.index === index && own.term === term)),
       isCommitted: index <= this.#commitIndex,
     }));

@@ -65,12 +65,8 @@ export function facesOf(
     const write = last && outcomes ? contentInSlot(outcomes[seat.id]) : last;
     return write ? { id: seat.id, ...write, commitIndex: seat.summary?.commitIndex ?? 0 } : [];
   });
-  const words = reports.flatMap(({ word }) => word ?? []);
-  const copiesOf = (word: string): number => words.filter((other) => other === word).length;
-  // The word of most copies keeps its colour, so that a false report cannot change the colour of the others (T4).
-  const colourOf = paletteOf(
-    [...new Set([...words, ...otherValues])].sort().sort((a, b) => copiesOf(b) - copiesOf(a)),
-  );
+  const words = reports.map(({ word }) => word);
+  const colourOf = paletteOf(words, otherValues);
   const committed = clusterCommitIndex(seats);
   const current = outcomes ? [] : reports.filter(({ commitIndex }) => commitIndex >= committed);
   const faces = reports.map(({ id, key, word, blank }): [ReplicaId, Face] => [

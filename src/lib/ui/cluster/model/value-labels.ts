@@ -34,10 +34,21 @@ export interface ValueLabelOptions {
 export const filteredValueColour = (value: string | null): string =>
   valueColour(value?.includes(hiddenTextPlaceholder) ? null : value);
 
-/** Like {@link filteredValueColour}, for `values` that stand in one picture and must differ. Earlier ones keep theirs. */
-export function paletteOf(values: readonly (string | null)[]): (value: string | null) => string {
-  const shown = values.filter((value) => value !== null && !value.includes(hiddenTextPlaceholder));
-  const colours = distinctValueColoursOf(shown as string[]);
+/**
+ * Like {@link filteredValueColour}, for values that stand in one picture and must differ. The value with the most copies
+ * keeps its colour, so that a false report cannot change the colour of the others (T4).
+ * @param copies the value of each replica; `others` are in the picture too
+ */
+export function paletteOf(
+  copies: readonly (string | null)[],
+  others: readonly (string | null)[] = [],
+): (value: string | null) => string {
+  const countOf = (value: string): number => copies.filter((copy) => copy === value).length;
+  const colours = distinctValueColoursOf(
+    [...new Set([...copies, ...others])]
+      .flatMap((value) => (value === null || value.includes(hiddenTextPlaceholder) ? [] : value))
+      .sort((a, b) => countOf(b) - countOf(a) || (a < b ? -1 : 1)),
+  );
   return (value) => (value !== null && colours.get(value)) || noValueColour;
 }
 

@@ -6,32 +6,38 @@ import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import {
   logTailMax,
   andMoreSuffix,
+  type BatchSummary,
   type EntrySummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import { isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
-import type { Terms } from '#protocols/shared/contract/display/terms.ts';
+import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { sanitizeInline, joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { isCorroborated } from '#runtime/room/corroboration.ts';
-import { eraColour } from '#ui/base/kit/graphics/colours.ts';
 import { hasTooManyLiars } from '#ui/cluster/headline/claims.ts';
 import type { DisputedEntry } from '#ui/cluster/headline/dispute.ts';
 import { batchText, noCommandLabel } from '#ui/cluster/model/batch-text.ts';
 import { instanceRows, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
+import { describeFace } from '#ui/cluster/model/faces.ts';
 import {
   hasNoNews,
   isReplicaDown,
   isSeatAlive,
   type SeatView,
 } from '#ui/cluster/model/seat-view.ts';
-import { filteredValueColour, valueLabelsOf } from '#ui/cluster/model/value-labels.ts';
+import {
+  colouredValueIn,
+  filteredValueColour,
+  paletteOf,
+  valueLabelsOf,
+} from '#ui/cluster/model/value-labels.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import { partitionSidesOf, sideNameOf } from '#ui/cluster/model/partition.ts';
 import { contentOf, logRows, type LogRow } from './log-rows.ts';
 
 /** A command or a value that some replicas hold. */
 export interface StripVersion {
-  /** The command, such as `drink = tea`. If the card has several versions, only the value: `tea`. */
+  /** The command, such as `drink = tea`. For `lunch`, and if the card has several versions, only the value: `tea`. */
   readonly text: string;
   readonly colour: string;
   /** Another version on its card is committed or decided, and the protocol promises that this one never will be. */
@@ -114,9 +120,7 @@ export function stripLogsOf(
     const cards = cardsOf({ side, seats, cardsMax, isUnsafe }, ui);
     // If a side of a partition has space for only one card, it shows its progress instead of the disputed entry.
     const hasRoom = sides.length === 1 || (side === largest[0] && cardsMax > 1);
-    return disputed && hasRoom
-      ? withCard(disputedCard(disputed, ui.terms), cards, cardsMax)
-      : cards;
+    return disputed && hasRoom ? withCard(disputedCard(disputed), cards, cardsMax) : cards;
   };
   return sides.map((side) => ({
     title: `${sides.length > 1 ? `${sideNameOf(side, ui.terms)}’s` : 'The'} ${noun}`,
@@ -125,9 +129,9 @@ export function stripLogsOf(
   }));
 }
 
-function cardsOf(scope: Scope, { instances, newestWrites, terms }: ProtocolUi): StripCard[] {
+function cardsOf(scope: Scope, { instances, newestWrites }: ProtocolUi): StripCard[] {
   if (instances) return instanceCards(scope, instances);
-  return newestWrites ? keyCards(scope, newestWrites) : entryCards(scope, terms);
+  return newestWrites ? keyCards(scope, newestWrites) : entryCards(scope);
 }
 
 /** Describes a card in words: `7: pasta at Ana and Ben; rice at Eva. State: waits.` */
@@ -195,7 +199,7 @@ function outcomeOf(
 
 // Cards for protocols with a log
 
-function entryCards(scope: Scope, terms: Terms): StripCard[] {
+function entryCards(scope: Scope): StripCard[] {
   const rows = logRows(scope.side, logTailMax);
   const proposed = rows.filter(({ versions }) => versions.some(isProposed));
   const spelled = withFewLonelyRows(proposed, scope);
@@ -204,7 +208,7 @@ function entryCards(scope: Scope, terms: Terms): StripCard[] {
   const newest = spelled.at(-1);
   const hasRoom = commands.length === 0 || scope.cardsMax > 1;
   const shown = newest && hasRoom && newest !== commands.at(-1) ? [...commands, newest] : commands;
-  const cards = shown.slice(-scope.cardsMax).map((row) => entryCard(row, scope, terms));
+  const cards = shown.slice(-scope.cardsMax).map((row) => entryCard(row, scope));
   const compacted = rows.findLast(({ versions }) => versions.length === 0);
   const isFirst = compacted && compacted.index < (shown[0]?.index ?? Infinity);
   if (!isFirst || cards.length >= scope.cardsMax) return cards;
@@ -216,9 +220,9 @@ const isHousekeeping = ({ kind, batch: { command, more } }: EntrySummary): boole
   kind === 'noop' || (command !== undefined && isAdminCommand(command) && !more);
 
 /** The card for a forked entry. Each version is committed somewhere, so none is marked as lost. */
-function disputedCard({ row, seats }: DisputedEntry, terms: Terms): StripCard {
+function disputedCard({ row, seats }: DisputedEntry): StripCard {
   const scope = { side: seats, seats, cardsMax: 1, isUnsafe: true };
-  return { ...entryCard(row, scope, terms), state: 'fork' };
+  return { ...entryCard(row, scope), state: 'fork' };
 }
 
 /** Adds `kept` to `cards`. It replaces the card of the same place, or else goes first, evicting the oldest if full. */
@@ -259,7 +263,7 @@ function entryAt({ summary, condition }: SeatView, index: number): EntrySummary 
   return summary.log.find((entry) => entry.index === index && isProposed(entry));
 }
 
-function entryCard(row: LogRow, scope: Scope, terms: Terms): StripCard {
+function entryCard(row: LogRow, scope: Scope): StripCard {
   const { side, seats } = scope;
   const { index } = row;
   const versions = row.versions.filter(isProposed);
@@ -285,10 +289,11 @@ function entryCard(row: LogRow, scope: Scope, terms: Terms): StripCard {
   }));
   const believed = supporters.filter(isBelieved);
   const older = believed.length === 1 ? supporters.findIndex(isBelieved) : 'unknown';
+  const copies = held.flatMap((copy) => (typeof copy === 'number' && versions[copy]) || []);
   return {
     place: `${index}`,
     copies: held.map((copy) => (copy === 'older' ? older : copy)),
-    ...outcomeOf(entryVersions(versions, terms), supports, 'committed', scope),
+    ...outcomeOf(entryVersions(versions, copies), supports, 'committed', scope),
   };
 }
 
@@ -301,25 +306,30 @@ function isUnanimous(side: readonly SeatView[], supporters: readonly SeatView[])
   return asked.some(({ liar }) => !liar) && asked.every((seat) => supporters.includes(seat));
 }
 
-function entryVersions(entries: readonly EntrySummary[], terms: Terms): StripVersion[] {
-  if (entries.length === 1) {
-    return entries.map((entry) => ({
-      text: entryText(entry) || noCommandLabel,
-      colour: eraColour(entry.term, terms.firstEra),
-    }));
-  }
-  const naming = { charactersMax: Infinity, empty: noCommandLabel };
+/** @param copies the version of each replica that has one. With them, each word has the colour of its face */
+function entryVersions(
+  entries: readonly EntrySummary[],
+  copies: readonly EntrySummary[],
+): StripVersion[] {
   const batches = entries.map(({ batch }) => batch);
-  return valueLabelsOf(batches, naming).map(({ name, letter, text, colour }) => ({
-    text: name === letter ? text : name,
-    colour,
-  }));
+  const colourOf = paletteOf(
+    copies.map(({ batch }) => colouredValueIn(batch)),
+    batches.map(colouredValueIn),
+  );
+  const labels = valueLabelsOf(batches, { charactersMax: Infinity, empty: noCommandLabel });
+  return batches.map((batch, i) => {
+    const label = batches.length > 1 ? labels[i] : undefined;
+    const short = label && (label.name === label.letter ? label.text : label.name);
+    return { text: short ?? cardTextOf(batch), colour: colourOf(colouredValueIn(batch)) };
+  });
 }
 
-function entryText({ batch }: EntrySummary): string {
+/** A write as a face shows it, such as `soup` or `colour = teal`; any other batch in full. */
+function cardTextOf(batch: BatchSummary): string {
   const { command } = batch;
-  if (command?.op !== 'put') return batchText(batch);
-  return `${sanitizeInline(command.key)} = ${sanitizeInline(command.value)}${andMoreSuffix(batch)}`;
+  if (command?.op !== 'put') return batchText(batch) || noCommandLabel;
+  const key = command.key === lunchKey ? null : command.key;
+  return describeFace({ key, word: command.value }) + andMoreSuffix(batch);
 }
 
 /** One card for all compacted entries up to this row. There is no card unless they are known to be committed. */

@@ -19,7 +19,7 @@ import type { ZabState } from '../state.ts';
 import { zabLie } from './lie-ids.ts';
 
 type LieKind = BehaviourKind<ZabMessage, ZabState, ZabNote>;
-type LieMetadata = Pick<LieKind, 'id' | 'title' | 'waitsFor' | 'targetsHalf'>;
+type LieMetadata = Pick<LieKind, 'id' | 'attacks' | 'title' | 'waitsFor' | 'targetsHalf'>;
 
 const oneLiarSufficesText = 'Zab tolerates no liar: one is enough.';
 

@@ -64,7 +64,7 @@ export async function startLying(
   await showOtherLies(page);
   await press(page.getByRole('button', { name: 'More lies' }));
   const radio = page.locator(`input[type=radio][value=${what}]`);
-  const groups = page.getByRole('region', { name: 'What do you attack?' }).getByRole('button');
+  const groups = page.getByRole('region', { name: 'Lies by their target' }).getByRole('button');
   for (const group of await groups.all()) if (!(await radio.isVisible())) await press(group);
   await press(radio);
   for (const [group, names] of [

@@ -165,4 +165,3 @@ export function traceOn({ screen }: Person, words: string): string | null {
   const index = all.search(new RegExp(`${words}|${tagMark}`));
   return index < 0 ? null : all.slice(Math.max(0, index - 60), index + 60);
 }
-

@@ -20,7 +20,7 @@
 </script>
 
 <section aria-labelledby="{group}-heading" {@attach reveal}>
-  <p id="{group}-heading" class="small soft">What do you attack?</p>
+  <p id="{group}-heading" class="small soft">Lies by their target</p>
   {#each lieGroupsOf(lies) as { title, lies: members } (title)}
     <Disclosure
       look="setting"

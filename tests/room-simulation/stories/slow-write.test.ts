@@ -46,9 +46,9 @@ const leads = (person: Person) => viewOf(person).seats.some((seat) => seat.mine 
 const phaseOn = (viewer: Person) => viewOf(viewer).slowWrite?.progress?.current;
 const sendLunch = (writer: Person, value: string) => sendPut(writer, { key: 'lunch', value });
 
-function newestCardIn(picture: StagePicture) {
+function soupCardIn(picture: StagePicture) {
   const [log] = stripLogsOf(picture, protocolUiOf(picture.header.protocol), () => 3);
-  const card = log?.cards.findLast(({ versions }) => versions[0]?.text.includes('lunch'));
+  const card = log?.cards.findLast(({ versions }) => versions[0]?.text.includes('soup'));
   return `${card?.versions[0]?.text.replaceAll(/[\u2068\u2069]/g, '')} ${card?.state}`;
 }
 
@@ -110,9 +110,9 @@ describe.each(mainProtocols)('under %s', (protocol) => {
   test('the log strip says that the write waits until the faces change', () =>
     afterPizza({ protocol }, async (room, [, ben]) => {
       const { phases } = await watchWrite(room, ben, 'soup');
-      expect(phases.slice(-2).map(({ picture }) => newestCardIn(picture))).toEqual([
-        'lunch = soup waits',
-        'lunch = soup committed',
+      expect(phases.slice(-2).map(({ picture }) => soupCardIn(picture))).toEqual([
+        'soup waits',
+        'soup committed',
       ]);
       expect(phases[0]?.caption.remark).toMatch(/^Your write, in slow motion. It took .+ ms.$/);
     }));

@@ -23,7 +23,7 @@ import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Probe } from '#protocols/shared/kit/probes.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
+import type { Signed, Statement } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   accomplicesOf,
   equivocationVictims,
@@ -249,6 +249,11 @@ export function tellBothWrites<M, N>(
   });
 }
 
+type DigestStatement = Signed<Statement & { readonly digest?: unknown }>;
+
+const statementIn = (message: object): DigestStatement | null =>
+  'statement' in message ? (message.statement as DigestStatement) : null;
+
 /**
  * With signatures: splits the first statement that has a second version, each time that it is sent. All later statements
  * are honest, also those that propose the first write again.
@@ -264,8 +269,8 @@ export function oneDispute<M extends object, N>(
     hasBegun: (): boolean => disputed !== null,
     edit: (effects: readonly Effect<M, N>[]): Effect<M, N>[] =>
       effects.flatMap((effect) => {
-        if (!isSend(effect) || !('statement' in effect.message)) return [effect];
-        const { body } = effect.message.statement as Signed;
+        const body = isSend(effect) && statementIn(effect.message)?.body;
+        if (!isSend(effect) || !body) return [effect];
         if (disputed !== null && !isSame(body, disputed)) return [effect];
         const second = secondVersion(effect.message);
         if (second === null) return [effect];
@@ -307,16 +312,30 @@ export function proposeOrVoteTwice<M extends object, S, N>(
     });
     let hasWritten = false;
     let hasVotedTwice = false;
-    const dispute = oneDispute<M, N>(
-      (message) => secondVersion(message, writes, liar),
-      (to, first, second) => {
-        if (isProposal(first, liar)) return writes.tell(to, first, second);
-        hasVotedTwice = true;
-        const victims = writes.victims.filter((id) => to.includes(id));
-        return [...send<M, N>(to, first), ...send<M, N>(victims, second)];
-      },
-    );
+    /** The digest of the second proposal, until some replica has voted for it. */
+    let unconfirmed: unknown = null;
+    const newDispute = () =>
+      oneDispute<M, N>(
+        (message) => secondVersion(message, writes, liar),
+        (to, first, second) => {
+          if (isProposal(first, liar)) {
+            unconfirmed = statementIn(second)?.body.digest;
+            return writes.tell(to, first, second);
+          }
+          hasVotedTwice = true;
+          const victims = writes.victims.filter((id) => to.includes(id));
+          return [...send<M, N>(to, first), ...send<M, N>(victims, second)];
+        },
+      );
+    let dispute = newDispute();
     return (event, step) => {
+      const heard = event.type === 'receive' ? statementIn(event.message) : null;
+      if (unconfirmed !== null && heard && heard.signer !== liar.self) {
+        // Another leader proposes the first write, so the liar had proposed in a view that was over. It votes twice instead.
+        const wasIgnored = withSecondWrite(event, writes) !== null;
+        if (wasIgnored) dispute = newDispute();
+        if (wasIgnored || heard.body.digest === unconfirmed) unconfirmed = null;
+      }
       const effects = [...step(event)];
       if (!hasWritten) {
         const { first } = writes;
@@ -325,9 +344,8 @@ export function proposeOrVoteTwice<M extends object, S, N>(
       }
       const hadVotedTwice = hasVotedTwice;
       const edited = dispute.edit(effects);
-      return hasVotedTwice && !hadVotedTwice
-        ? [...edited, ...step(asRequest(writes.second))]
-        : edited;
+      if (hasVotedTwice && !hadVotedTwice) edited.push(...step(asRequest(writes.second)));
+      return edited;
     };
   });
 }

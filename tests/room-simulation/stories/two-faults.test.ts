@@ -42,6 +42,11 @@ const plans = [
     'a lie waits for a leader that a slow disk prevents',
     'close 0 0 8000, slow disk 1 45 3000, lie from the menu 1 0 8000',
   ],
+  [
+    'pbft',
+    'a primary that lies before it learns of the new view is convicted',
+    'close 0 0 8000, lie from the menu 0 0 0',
+  ],
 ] as const;
 
 test.each(plans.slice(0, bySuiteSize({ quick: 1, full: plans.length })))(

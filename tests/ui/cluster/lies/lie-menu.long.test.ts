@@ -45,7 +45,8 @@ describe.each(protocolsWithLies)('%s', (name) => {
       const { waitsFor, tellsWords } = present(menu({ ...room, isLeader })[0]);
       // Two words wait for no other client.
       expect(tellsWords !== undefined).toBe(hasLog(protocolNamed(name)));
-      if (!tellsWords) expect(['command', isLeader ? 'leading' : 'following']).toContain(waitsFor);
+      const usual = ['command', isLeader ? 'leading' : 'following'];
+      expect(tellsWords ? ['message', 'leading'] : usual).toContain(waitsFor);
     }
     for (const { title } of nonEmpty(menu({ ...room, isLeader: true }))) {
       // An imperative: no article, no condition, and no verb in the third person.

@@ -112,7 +112,9 @@ export class ProposalIndex {
       const subject = this.#rules?.subjectOf(body);
       if (!subject) continue;
       const key = proposalKey(subject);
-      const report = this.#reportOn(key, liars) ?? this.#reportElsewhere(subject, liars);
+      const report =
+        this.#reportOn(key, liars) ??
+        (subject.act === 'vote' ? this.#reportElsewhere(subject, liars) : null);
       if (!report || isSame(report, this.#named[key])) continue;
       this.#named = { ...this.#named, [key]: report };
       this.#save(JSON.stringify(this.#named));

@@ -45,7 +45,7 @@ export async function waitForPrimary(
 }
 
 /** Goes from the open sheet *Lie* to the three lies in front. Without a log, the sheet begins with them. */
-export async function showOtherLies(page: Page): Promise<void> {
+async function showOtherLies(page: Page): Promise<void> {
   await expect(buttonNamed(page, 'Start lying')).toBeVisible();
   const other = buttonNamed(page, 'Other lies');
   if (await other.isVisible()) await press(other);
@@ -64,9 +64,8 @@ export async function startLying(
   await showOtherLies(page);
   await press(page.getByRole('button', { name: 'More lies' }));
   const radio = page.locator(`input[type=radio][value=${what}]`);
-  await radio.waitFor({ state: 'attached' });
-  const heading = page.locator('details:not([open])', { has: radio }).locator('summary');
-  if (await heading.isVisible()) await press(heading);
+  const groups = page.getByRole('region', { name: 'What do you attack?' }).getByRole('button');
+  for (const group of await groups.all()) if (!(await radio.isVisible())) await press(group);
   await press(radio);
   for (const [group, names] of [
     [/^Lie to \(/, to],

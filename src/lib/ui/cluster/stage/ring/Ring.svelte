@@ -45,20 +45,32 @@
     readonly onCloseLie?: (() => void) | undefined;
     /** Extra buttons for the popover of a pressed replica. Pressing one closes the popover and unmounts the snippet. */
     readonly seatActions?: Snippet<[SeatView]> | undefined;
+    /** The value that all messages are about, if there is one. The dots then have its colour. */
+    readonly dotValue?: string | null | undefined;
     /** Labels to use instead of the protocol's own terms. */
     readonly wording?: RingWording | undefined;
     /** Whether the ring is on a wall. It then marks no replica as "you", and uses no small text. */
     readonly isWall?: boolean;
   }
-  const { picture, onOpen, onPartition, onLink, onCloseLie, seatActions, wording, isWall }: Props =
-    $props();
+  const {
+    picture,
+    onOpen,
+    onPartition,
+    onLink,
+    onCloseLie,
+    seatActions,
+    dotValue,
+    wording,
+    isWall,
+  }: Props = $props();
   const { seats, flights, lie } = $derived(picture);
   const { quorum, partition } = $derived(picture.header);
 
   const room = getRoomProtocol();
   const timeTravel = getTimeTravel();
   const clock = $derived(timeTravel().clock);
-  const ring = new RingState(() => ({ seats, partition, lie }));
+  const ring = new RingState(() => ({ seats, partition, lie, dotValue }));
+  const plainColour = $derived(wording?.hasEras === false ? 'var(--term-0)' : undefined);
   const nameOf = (id: ReplicaId): string => seats.find((seat) => seat.id === id)?.name ?? '?';
   const cuts = $derived(
     describeCutLinks(
@@ -222,7 +234,7 @@
       {radius}
       {clock}
       isBare={wording !== undefined}
-      hasEras={wording?.hasEras ?? true}
+      colour={dotValue ? ring.faces.colourOf(dotValue) : plainColour}
       isFaint={Boolean(lie)}
     />
     {#if dragged && draggedSeat}

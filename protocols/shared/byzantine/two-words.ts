@@ -64,7 +64,7 @@ const commonCard = {
  */
 export function twoWordsLie<M, S, N>(
   card: Card<M, S, N>,
-  probe: (state: Readonly<S>) => M,
+  probe: (state: Readonly<S>) => NoInfer<M>,
   begin: (writes: TwoWrites, liar: LiarContext<M, S, N>) => Lie<M, N>,
 ): BehaviourKind<M, S, N> {
   return {

@@ -204,7 +204,7 @@ export function executeReady(badger: Badger): void {
     if (!batch) return;
     const slot = ensureSlot(state, n);
     slot.executedBatch = batch;
-    executeSlot(badger, digestOf(batch), batch);
+    executeSlot(badger, { digest: digestOf(batch), batch });
     // A request that its client has abandoned never executes. It is dropped here, or it would begin slots for ever.
     state.requests.deleteAnswered(context.service);
     // A replica that signs a checkpoint must be able to report this slot to peers, even after a restart (HBR13).

@@ -11,7 +11,6 @@ import {
   logTailMax,
   shortDigestSchema,
   writerOf,
-  type EntrySummary,
   type DeepReadonly,
   type MessageSummary,
   type ReplicaSummary,
@@ -19,7 +18,7 @@ import {
   summarizeBatch,
 } from '#protocols/shared/contract/display/summary.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
-import { historyDigestOf } from '#protocols/shared/slots/execution.ts';
+import { historyDigestOf, justDiscardedEntriesOf } from '#protocols/shared/slots/execution.ts';
 import { perVoterListSchema } from '#protocols/shared/slots/messages.ts';
 import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
 import { type BadgerMessage, isEncrypted, proposalIdOf } from './messages.ts';
@@ -59,7 +58,7 @@ export const detailOf = ({ detail }: ReplicaSummary): BadgerDetail | null =>
 export function summarize(state: Readonly<BadgerState>): ReplicaSummary {
   const { setting, stopReason, executed, stable, slots } = state;
   const slot = slots.get(executed + 1) ?? slots.get(executed);
-  const log: EntrySummary[] = [];
+  const log = justDiscardedEntriesOf(state);
   for (let n = Math.max(stable.n, executed - logTailMax) + 1; n <= executed; n++) {
     const batch = slots.get(n)?.executedBatch ?? [];
     log.push({

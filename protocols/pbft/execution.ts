@@ -26,7 +26,8 @@ export function executeReady(pbft: Pbft): void {
     const outcomes = confirmTentative(pbft, decision.digest);
     const pendingBefore = state.requests.size;
     persistExecuted(pbft, slot.n);
-    executeSlot(pbft, decision.digest, batch, outcomes);
+    const view = decision.commits[0]?.body.view;
+    executeSlot(pbft, { digest: decision.digest, batch, view }, outcomes);
     // A waiting request was executed in this view, which is progress (P19).
     if (state.requests.size < pendingBefore && state.isViewActive) {
       state.failedViewCount = rules.failuresAfterProgress(state);

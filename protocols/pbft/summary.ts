@@ -26,7 +26,7 @@ import {
   type BatchSummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
-import { historyDigestOf } from '#protocols/shared/slots/execution.ts';
+import { historyDigestOf, justDiscardedEntriesOf } from '#protocols/shared/slots/execution.ts';
 import type { Commit, PbftMessage, Prepare } from './messages.ts';
 import { matchingCommits, matchingPrepares } from './rules.ts';
 import { batchOf, type PbftState, type Slot, slotsInOrder } from './state.ts';
@@ -85,6 +85,7 @@ export function summarize(state: Readonly<PbftState>): ReplicaSummary {
   const primary = primaryOf(view, setting);
   const slots = slotsInOrder(state);
   const accepted = slots.filter((slot) => slot.prePrepare ?? slot.decision);
+  const entries = accepted.slice(-logTailMax).map((slot) => entrySummaryOf(slot, view));
   const viewChanges = [...state.viewChanges.values()].filter(({ body }) => body.view === view);
   return {
     role: roleOf(state),
@@ -94,7 +95,7 @@ export function summarize(state: Readonly<PbftState>): ReplicaSummary {
     votes: isViewActive ? [] : viewChanges.map(({ signer }) => signer),
     commitIndex: executed,
     lastIndex: Math.max(executed, accepted.at(-1)?.n ?? 0),
-    log: accepted.slice(-logTailMax).map((slot) => entrySummaryOf(slot, view)),
+    log: [...justDiscardedEntriesOf(state), ...entries].slice(-logTailMax),
     match: primary === self && isViewActive ? matchIndices(state) : {},
     snapshotIndex: stable.n,
     configuration: { voters: setting.voters, votersOld: [], learners: [] },

@@ -386,7 +386,7 @@ export function executeReady(tm: Tendermint): void {
     const { digest } = decidedProposalIdOf(decision);
     state.currentHeight.decidingPrecommits = decision.precommits;
     state.currentHeight.batches.set(digest, decision.batch);
-    executeSlot(tm, digest, decision.batch);
+    executeSlot(tm, { digest, batch: decision.batch });
     beginHeight(tm);
     checkpointIfDue(tm);
   }

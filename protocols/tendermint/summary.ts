@@ -23,7 +23,7 @@ import {
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { historyDigestOf } from '#protocols/shared/slots/execution.ts';
+import { historyDigestOf, justDiscardedEntriesOf } from '#protocols/shared/slots/execution.ts';
 import { quorumOf } from '#protocols/shared/slots/setting.ts';
 import { summarizeSlotMessage } from '#protocols/shared/slots/summary.ts';
 import type { TendermintMessage, Vote } from './messages.ts';
@@ -107,7 +107,7 @@ export function summarize(state: Readonly<TendermintState>): ReplicaSummary {
     peerHeights,
   } = state;
   const leader = proposerOf(currentHeight.n, currentHeight.round, setting);
-  const log = summarizeLog(state);
+  const log = [...justDiscardedEntriesOf(state), ...summarizeLog(state)].slice(-logTailMax);
   const others = setting.voters.filter((id) => id !== self);
   const role = leader === self ? 'leader' : 'follower';
   return {

@@ -1,6 +1,11 @@
 /** Execution of decided batches in order, their history, and the resulting state as text. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import {
+  type EntrySummary,
+  summarizeBatch,
+  writerOf,
+} from '#protocols/shared/contract/display/summary.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import {
   type Service,
@@ -17,6 +22,13 @@ import type { SlotsCore, LedgerSlot, SlotState, Snapshot } from './state.ts';
 import { applyRequest } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { jsonSizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 
+interface DecidedSlot {
+  readonly digest: string;
+  readonly batch: Batch;
+  /** The view that decided it. A protocol without views leaves it out, and screens show the slot's number. */
+  readonly view?: number | undefined;
+}
+
 /**
  * Executes the decided `batch` as the next slot, and answers its clients (P10). `checkpointIfDue` must follow.
  *
@@ -24,13 +36,13 @@ import { jsonSizeOf } from '#protocols/shared/kit/answer-sizes.ts';
  */
 export function executeSlot(
   core: SlotsCore,
-  digest: string,
-  batch: Batch,
+  decided: DecidedSlot,
   outcomes: readonly RequestOutcome[] | null = null,
 ): void {
   const { state, rules, context } = core;
+  const { batch } = decided;
   state.executed++;
-  addToLedger(state, state.executed, digest);
+  addToLedger(state, state.executed, decided);
   if (state.transfer)
     state.transfer.receivedSize += jsonSizeOf(core.ordering.decisionAt(state.executed) ?? batch);
   for (const [i, request] of batch.entries()) {
@@ -51,9 +63,16 @@ export function executeSlot(
 export const emptyHistoryDigest = '0'.repeat(64);
 
 /** Notes that slot `n` was executed. Two windows of slots are kept, more than one step can execute. */
-function addToLedger(state: SlotState, n: number, digest: string): void {
+function addToLedger(state: SlotState, n: number, { digest, batch, view = n }: DecidedSlot): void {
   const { ledger, setting } = state;
-  const slot: LedgerSlot = { n, digest, historyDigest: null };
+  const entry: EntrySummary = {
+    index: n,
+    term: view,
+    kind: batch.length === 0 ? 'noop' : 'command',
+    batch: summarizeBatch(batch),
+    ...writerOf(batch),
+  };
+  const slot: LedgerSlot = { n, digest, entry, historyDigest: null };
   ledger.set(n, slot);
   ledger.delete(n - 2 * setting.window);
   if (n % setting.checkpointEvery === 0) slot.historyDigest = historyDigestAt(state, n);
@@ -62,7 +81,7 @@ function addToLedger(state: SlotState, n: number, digest: string): void {
 /** Continues from a fetched state after slot `n`, a multiple of K. The digests of its slots are unknown here. */
 function resumeHistory({ ledger }: SlotState, n: number, historyDigest: string): void {
   for (const key of ledger.keys()) ledger.delete(key);
-  ledger.set(n, { n, digest: null, historyDigest });
+  ledger.set(n, { n, digest: null, entry: null, historyDigest });
 }
 
 /** The digest over the digests of all executed slots: 64 hex digits. */
@@ -88,6 +107,26 @@ export function executedAbove(state: Readonly<SlotState>, n: number): ExecutedSl
     .entries()
     .filter(([other]) => other > n)
     .map(([other, { digest }]) => ({ n: other, digest, history: historyDigestAt(state, other) }));
+}
+
+/** A summary has so many of the newest executed slots, also if a checkpoint has discarded them. */
+const newestShown = 4;
+
+/**
+ * The newest executed slots that the stable checkpoint has discarded, oldest first. A checkpoint can be stable before the
+ * next summary is due, so screens would never learn what these slots held.
+ */
+export function justDiscardedEntriesOf({
+  ledger,
+  executed,
+  stable,
+}: Readonly<SlotState>): EntrySummary[] {
+  const entries: EntrySummary[] = [];
+  for (let n = executed - newestShown + 1; n <= stable.n; n++) {
+    const entry = ledger.get(n)?.entry;
+    if (entry) entries.push(entry);
+  }
+  return entries;
 }
 
 // The state at a checkpoint as text: everything that later execution depends on (P11).

@@ -1,4 +1,5 @@
 /** The layer's part of a replica's state, and what the layer needs from a protocol. */
+import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
 import { type GrownTimers, noGrownTimers } from '#protocols/shared/kit/grown-timers.ts';
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -41,6 +42,8 @@ export interface LedgerSlot {
   readonly n: number;
   /** The digest of the executed batch; `null` if the state after the slot was fetched. */
   readonly digest: string | null;
+  /** The slot as screens show it; `null` if the state after it was fetched. */
+  readonly entry: EntrySummary | null;
   /** The digest over all slots up to this one. It is stored only at checkpoints, and is `null` elsewhere. */
   historyDigest: string | null;
 }

@@ -88,6 +88,26 @@ describe.each(['raft', 'pbft', 'hotstuff'] as const)('%s', (protocol) => {
   );
 });
 
+test.each([14, 15])(
+  'the faces show a disputed slot that a checkpoint discards at once, after %i writes',
+  (writes) =>
+    inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, , cleo]) => {
+      for (let i = 0; i < writes; i++) await runCommand(room, ana, `put lunch = ${i}`);
+      tell(ana, [cleo]);
+      await room.pass(5_000);
+      expect(viewOf(ana).seats.map(({ summary }) => summary?.snapshotIndex)).toEqual([
+        16, 16, 16, 16,
+      ]);
+      expect(viewOf(ana).lie?.about).toBe(`slot ${writes + 1}`);
+      await expectOnScreens(
+        room,
+        room.people,
+        facesOn,
+        room.people.map(() => words[0]),
+      );
+    }),
+);
+
 /** Ana, the primary, tells Cleo the second word, and all screens draw the proof. */
 function afterLieUnderPbft(story: Parameters<typeof inOrderedRoom>[1]): Promise<void> {
   return inOrderedRoom({ protocol: 'pbft', keepWriting: true }, async (room, people) => {

@@ -129,7 +129,7 @@ describe('[P10] a decided slot', () => {
   test('that was executed tentatively is neither executed nor answered again', () => {
     const layer = new SlotTestBench();
     const effects = layer.step((core) =>
-      executeSlot(core, unknownDigest, batch(1), [{ index: 1, result }]),
+      executeSlot(core, { digest: unknownDigest, batch: batch(1) }, [{ index: 1, result }]),
     );
     expect(effects.map(({ type }) => type)).toEqual(['apply']);
     expect(layer.service.outcomeOf(signedRequest(1))).toBeNull();

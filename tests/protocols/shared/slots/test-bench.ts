@@ -103,7 +103,7 @@ export class SlotTestBench {
     this.#decided.set(n, { type: 'DECIDED', n, requests });
     return this.step((core) => {
       core.effects.push({ type: 'persist', writes: [batchWrite(n, digestOf(requests), requests)] });
-      executeSlot(core, digestOf(requests), requests);
+      executeSlot(core, { digest: digestOf(requests), batch: requests });
       checkpointIfDue(core);
     });
   }

@@ -72,11 +72,13 @@ test('no two versions of one picture share a colour', () => {
     'soup',
     ...Array.from({ length: 12 }, (_, i) => `word ${i}`),
   ];
-  for (const [i, one] of words.entries()) {
-    for (const other of words.slice(i + 1)) {
-      const [first, second] = valueLabelsOf([put(one), put(other)], naming);
-      expect(first?.colour).not.toBe(second?.colour);
-    }
+  const pairs = words.flatMap((one, i) => words.slice(i + 1).map((other) => [one, other]));
+  for (const pair of nonEmpty(pairs)) {
+    const labels = valueLabelsOf(
+      pair.map((word) => put(word)),
+      naming,
+    );
+    expect(new Set(labels.map(({ colour }) => colour)).size).toBe(2);
   }
 });
 

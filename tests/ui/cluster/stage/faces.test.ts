@@ -7,7 +7,7 @@ import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { seatSentence } from '#ui/cluster/stage/captions.ts';
 import { RingState } from '#ui/cluster/stage/ring/ring-state.svelte.ts';
 import { replicaLookOf, statusWordsOf } from '#ui/cluster/stage/ring/seat-look.ts';
-import { present } from '../../../setup/present.ts';
+import { nonEmpty, present } from '../../../setup/present.ts';
 import { seatFixture, summaryFixture, testMemberId } from '../model/fixtures.ts';
 
 const screen = protocolUiOf('raft');
@@ -104,16 +104,16 @@ describe('two words on the stage', () => {
   const typed = Array.from({ length: 30 }, (_, i) => `spaghetti carbonara ${i}`);
 
   test('differ in colour, and also without it', () => {
-    for (const word of typed.slice(1)) {
+    for (const word of nonEmpty(typed.slice(1))) {
       const [one, other] = ringOf(seatsOf([present(typed[0]), word]), phone).looks;
-      expect(one?.fill).not.toBe(other?.fill);
-      expect(one?.text).not.toBe(other?.text);
+      expect(present(one).fill).not.toBe(present(other).fill);
+      expect(present(one).text).not.toBe(present(other).text);
     }
   });
 
   test('[T4] a false report changes neither the colour nor the freshness of the others', () => {
     const [honest] = looksOf('tea', 'tea', 'tea');
-    for (const word of typed) {
+    for (const word of nonEmpty(typed)) {
       const lie = { word, has: { commitIndex: 9_000, term: 9_000 } };
       expect(looksOf('tea', 'tea', lie).slice(0, 2)).toEqual([honest, honest]);
     }

@@ -111,11 +111,11 @@ test.each([
   expect(failure?.message).toMatch(new RegExp(`^forecast: .*${truth}$`));
 });
 
-test('a lie that waits for the next view, and says that it waits for a command, is found', async () => {
+test('a lie that waits for the next view, and says that it waits for a message, is found', async () => {
   const plan = '1 pbft wifi -complaints; Ana, Ben, Cleo, Dan; cut 3 0 500, write 3 0 8000';
   expect((await play(plan)).failure).toBeNull();
   vi.spyOn(pbft, 'neverRejoinsView', 'get').mockReturnValue(undefined as never);
-  expect((await play(plan)).failure?.message).toMatch(/^first lie: .* waits for the next command$/);
+  expect((await play(plan)).failure?.message).toMatch(/^first lie: .* waits for the next message$/);
 });
 
 test('without a planted fault the same room passes, and the report counts it as excused', async () => {

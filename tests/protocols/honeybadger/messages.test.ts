@@ -190,7 +190,7 @@ describe('the summary', () => {
     expect(summary).toMatchObject({ role: 'stopped', assumptionBroken: 'why' });
   });
 
-  test('lists the slots after the stable checkpoint, and shows the next one once it has begun', () => {
+  test('lists the slots after the stable checkpoint, at least four, and shows the next one once it has begun', () => {
     const bench = new BadgerTestBench({ checkpointEvery: 3 });
     bench.advance(4);
     bench.announceExecuted(5, []);
@@ -199,7 +199,8 @@ describe('the summary', () => {
     expect([summary.executed?.n, detailOf(summary)?.n, counts.decisionCount(summary)]).toEqual([
       5, 5, 5,
     ]);
-    expect(summary.log).toEqual([
+    expect(summary.log.map(({ index }) => index)).toEqual([2, 3, 4, 5]);
+    expect(summary.log.slice(2)).toEqual([
       { index: 4, term: 4, kind: 'command', batch: putSummary('x', '4'), writer: firstClientOwner },
       { index: 5, term: 5, kind: 'noop', batch: {} },
     ]);

@@ -139,10 +139,14 @@ describe('the summary of a replica', () => {
     expect(counts.decisionCount(summary)).toBe(1);
   });
 
-  test('has only the newest heights, and none below the stable checkpoint', () => {
+  test('has only the newest heights, and those below the stable checkpoint only until four more are decided', () => {
     const bench = new TendermintTestBench().decideUpTo(16);
     bench.confirm(16);
-    expect(summarize(bench.state)).toMatchObject({ log: [], lastIndex: 16, snapshotIndex: 16 });
+    const indices = () => summarize(bench.state).log.map(({ index }) => index);
+    expect(summarize(bench.state)).toMatchObject({ lastIndex: 16, snapshotIndex: 16 });
+    expect(indices()).toEqual([13, 14, 15, 16]);
+    bench.decideUpTo(20);
+    expect(indices()).toEqual([17, 18, 19, 20]);
     const { log } = summarize(bench.decideUpTo(46).state);
     expect([log.length, log.at(-1)?.index]).toEqual([logTailMax, 46]);
   });
@@ -226,7 +230,11 @@ describe('statements', () => {
   ].map(({ body }) => body);
 
   test('a proposal and a vote for a value have a subject', () => {
-    const subject = { place: 'height 1, round 2', digest: short(A) };
+    const subject = {
+      place: 'height 1, round 2',
+      digest: short(A),
+      position: { field: 'index', value: 1 },
+    };
     const acts = ['proposal', 'vote', 'vote'].map((act) => ({ act, ...subject }));
     expect(bodies.map((body) => accountability.subjectOf(body))).toEqual([...acts, null, null]);
   });

@@ -138,8 +138,6 @@ describe('a primary of PBFT that proposes two commands, in a simulated cluster',
     index.addSummary(present(liar), { ...summary, detail: { ...detail, slots } });
     index.addSummary(present(victim), summary);
     expect(Object.values(index.about(last.convictions, null))).toMatchObject([
-      // The victim knows the other command from the next slot.
-      { text: expect.stringMatching(/^x = (soup|pizza)$/), receivers: [] },
       { text: expect.stringMatching(/^x = (soup|pizza)$/), receivers: [victim] },
     ]);
   });

@@ -206,7 +206,7 @@ function describeMissingHistories(
   if (silent.length > 0) doubts.push(`No answer came from ${listed(silent, name)}.`);
   if (lost.length > 0) {
     doubts.push(
-      `${listed(lost.map(ownerOf), name)} sent commands in a lie, or from a tab that was closed or reloaded. Nobody has a record of them.`,
+      `${listed(lost.map(ownerOf), name)} sent commands from a tab that was closed or reloaded, or in a lie. Nobody has a record of them.`,
     );
   }
   if (uneven.length > 0) {

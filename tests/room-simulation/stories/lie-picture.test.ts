@@ -99,6 +99,7 @@ test.each([14, 15])(
         16, 16, 16, 16,
       ]);
       expect(viewOf(ana).lie?.about).toBe(`slot ${writes + 1}`);
+      expect(arrowsOn(ana)).toEqual({ gnocchi: ['Ben', 'Dan'], falafel: ['Cleo'] });
       await expectOnScreens(
         room,
         room.people,

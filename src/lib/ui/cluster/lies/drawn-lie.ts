@@ -140,6 +140,8 @@ interface ScheduledLie {
   readonly since: number;
   /** The same lie as the logs show it; `null` until they do, and in a protocol with signatures. */
   readonly logged: LoggedLie | null;
+  /** The liar's own report of the same position; `null` on other screens. */
+  readonly report: NumberedLie | null;
   readonly slot: DisputedSlot | null;
   readonly acts: readonly string[];
 }
@@ -193,7 +195,18 @@ function chooseLie(
   const lie = candidates.find(({ source }) => source === 'proof') ?? candidates[0];
   if (!lie) return running;
   const id = lie.liar === running?.lie.liar ? running.id : lie.key;
-  return { id, lie, since: now, logged: null, slot: null, acts: [] };
+  const report = [...(running ? [running.lie] : []), ...fresh]
+    .filter((one) => one.source === 'report')
+    .find((one) => one.liar === lie.liar && lie.position && isSame(one.position, lie.position));
+  return {
+    id,
+    lie,
+    since: now,
+    logged: null,
+    report: report?.report ?? null,
+    slot: null,
+    acts: [],
+  };
 }
 
 /** Updates what the replicas have executed. An unsigned lie has no slot until the logs show it. */
@@ -221,7 +234,7 @@ export function drawnLieOf(
   own: readonly ReplicaId[] = [],
 ): DrawnLie | null {
   if (!current) return null;
-  const { id, lie, since, logged, slot } = current;
+  const { id, lie, since, logged, report, slot } = current;
   const { liar } = lie;
   if (now >= since + lieDrawnMsMax && !own.includes(liar)) return null;
   const outcomes = slot?.outcomes ?? null;
@@ -242,7 +255,12 @@ export function drawnLieOf(
       };
     case 'proof': {
       const conviction = convictions.find((one) => one.id === lie.key);
-      return conviction ? { ...common, ...provenDrawing(conviction) } : null;
+      if (!conviction) return null;
+      const drawing = provenDrawing(conviction);
+      // A checkpoint may discard a proposal before any trace has named its commands. The liar knows what it has sent.
+      const isUnnamed = conviction.statements.some(({ value }) => value === null);
+      const versions = report && isUnnamed ? reportedVersionsOf(report, liar) : drawing.versions;
+      return { ...common, ...drawing, versions };
     }
   }
 }

@@ -164,7 +164,7 @@
 
   .forked .body {
     border-color: var(--fail);
-    border-width: calc(3 * var(--edge));
+    border-width: max(1.5px, 0.11 * var(--r));
   }
 
   .word {

@@ -193,6 +193,7 @@
           {wording}
           {isWall}
           voters={seats.length}
+          hasYouTag={ring.youTag !== null}
           initials={label ? undefined : initials}
           crownAt={{ x: centreOf(crown).x - place.x, y: centreOf(crown).y - place.y }}
         />

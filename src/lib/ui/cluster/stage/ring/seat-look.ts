@@ -45,6 +45,8 @@ export interface LookContext {
   readonly isInSlot?: boolean | undefined;
   /** The initials to show in the circle instead of the word, term or view. */
   readonly initials?: string | undefined;
+  /** Whether a tag beside the circle says "you". Otherwise the initials are marked, which covers much of the face. */
+  readonly hasYouTag?: boolean | undefined;
   readonly isCutOff?: boolean | undefined;
   readonly wording?: RingWording | undefined;
   readonly isWall?: boolean | undefined;
@@ -151,7 +153,7 @@ function faceInsideOf(seat: SeatView, context: LookContext): Inside {
 }
 
 export function replicaLookOf(seat: SeatView, context: LookContext): ReplicaLook {
-  const { screen, face, initials, isCutOff, isWall } = context;
+  const { screen, face, initials, hasYouTag, isCutOff, isWall } = context;
   const { summary } = seat;
   const isDown = isReplicaDown(seat);
   const isCandidate = !isDown && summary?.role === 'candidate';
@@ -166,7 +168,7 @@ export function replicaLookOf(seat: SeatView, context: LookContext): ReplicaLook
     state: isDown ? 'down' : hasNoNews(seat) ? 'unknown' : undefined,
     isForked: isForked(seat),
     liar: seat.liar,
-    isMine: seat.mine && initials !== undefined && !isWall,
+    isMine: seat.mine && initials !== undefined && !isWall && !hasYouTag,
     symbol: isSymbolInside ? symbol : undefined,
     badge: isSymbolInside ? undefined : (symbol ?? trouble),
     alarm: summary?.assumptionBroken ? 'warning' : isCutOff ? 'cut' : undefined,

@@ -56,6 +56,8 @@ test('a word is one press, a typed word is lunch too, and the present word says 
   await sendCommand(page, 'noodles');
   await expect(writeLine(page)).toHaveText('Your lunch = noodles is acknowledged.');
   await expect(soup).toHaveAttribute('aria-current', 'false');
+  const faces = page.getByRole('region', { name: 'Cluster' }).locator('.body b');
+  await expect(faces).toHaveText(['noodles', 'noodles', 'noodles']);
 });
 
 test('the controls keep their places, whatever opens', async ({ page }) => {

@@ -71,6 +71,25 @@ test.each<Partial<SeatView>>([{ condition: 'crashed' }, { condition: 'paused' },
   },
 );
 
+test('while a write plays, only a replica that holds it and has not executed it shows it as pending', () => {
+  const batch = { command: { op: 'put', key: 'lunch', value: 'soup' } } as const;
+  const log = [{ index: 6, term: 1, kind: 'command', batch }] as const;
+  const seats = seatsOf([
+    'pizza',
+    { word: 'pizza', has: { log } },
+    { word: 'soup', has: { log, commitIndex: 6 } },
+  ]);
+  const ring = new RingState(() => ({ seats, partition: null, dotValue: 'soup' }));
+  const looks = seats.map((seat) =>
+    replicaLookOf(seat, { ...ring.lookOf(seat.id), screen, radius: 3 }),
+  );
+  expect(looks.map(({ pending }) => pending)).toEqual([
+    undefined,
+    { text: 'soup?', colour: valueColour('soup') },
+    undefined,
+  ]);
+});
+
 test('a wiped disk has no copy', () => {
   expect(looksOf({ word: 'pizza', condition: 'wiped' }, 'pizza')[0]?.symbol).toBe('wiped');
 });

@@ -33,6 +33,7 @@
     text = '',
     isWord,
     era,
+    pending,
     isMine,
     symbol,
     badge,
@@ -64,7 +65,9 @@
       {#if text}
         <b translate="no" style:--size="calc({textRadii} * var(--r))">{text}</b>
       {/if}
-      {#if era}
+      {#if pending}
+        <span class="era odd" translate="no" style:background={pending.colour}>{pending.text}</span>
+      {:else if era}
         <span class="era" class:odd={era.colour} style:background={era.colour}>
           <Text value={era.text} />
         </span>

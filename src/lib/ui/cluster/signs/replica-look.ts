@@ -24,6 +24,8 @@ export interface ReplicaLook {
   readonly isWord?: boolean | undefined;
   /** The term or view, small, below `text`. With a `colour`, it stands out. */
   readonly era?: { readonly text: string; readonly colour?: string | undefined } | undefined;
+  /** A word that the replica holds but has not executed. It is drawn in place of `era`, and never translated. */
+  readonly pending?: { readonly text: string; readonly colour: string } | undefined;
   /** Whether this is the user's own replica, whose `text` gets a dark background. */
   readonly isMine?: boolean | undefined;
   /** A symbol to show instead of `text`. */

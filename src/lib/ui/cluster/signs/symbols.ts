@@ -10,6 +10,7 @@ export const symbolPaths = {
   late: 'M0-4V0L3 2M-6.5 0A6.5 6.5 0 1 0 6.5 0A6.5 6.5 0 1 0-6.5 0',
   cut: 'M-2.5-5V5M2.5-5V5M-8 0H-2.5M2.5 0H8',
   warning: 'M0-6V1M0 5V5.1',
+  compared: 'M-1.5-6A4.5 4.5 0 1 0-1.5 3A4.5 4.5 0 1 0-1.5-6M2 2 5.5 5.5',
   unequal: 'M-5.5-2.5H5.5M-5.5 2.5H5.5M3-6.5-3 6.5',
 } as const;
 

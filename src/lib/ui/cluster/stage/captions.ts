@@ -38,10 +38,10 @@ export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolUi)
   parts.push(...deviceFaultTexts(seat));
   if (seat.waiting) parts.push(`${seat.waiting} waiting`);
   if (summary !== null) {
+    if (!screen.isUnordered) parts.push(`${words.era} ${eraOf(summary)}`);
     const write = lastWriteOf(seat);
     if (write) parts.push(`its copy: ${describeFace(write)}`);
     if (isForked(seat)) parts.push('part of a fork');
-    if (!screen.isUnordered) parts.push(`${words.era} ${eraOf(summary)}`);
     if (isCountingVotes(summary)) parts.push(words.voteCountText(summary.votes.length, quorum));
     const under = progress(summary)?.text;
     if (under !== undefined) parts.push(under);

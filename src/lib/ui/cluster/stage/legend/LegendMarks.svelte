@@ -61,7 +61,7 @@
     />
   </li>
   <li>
-    <span class="sample"><Badge symbol="unequal" tone="fail" /></span>
+    <span class="sample"><Badge symbol="compared" tone="fail" /></span>
     <Text value="Replicas compared what a liar had told them. Its cards show who was told what" />
   </li>
   {#if !isUnordered}<li>

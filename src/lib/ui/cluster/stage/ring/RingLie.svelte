@@ -86,7 +86,7 @@
     {/each}
     {#each layout.marks as { box, text }, i (i)}
       <div class="mark" style={boxStyle(box)}>
-        <Badge symbol="unequal" tone="fail" />
+        <Badge symbol="compared" tone="fail" />
         {#if text}<b class="ellipsis"><Text value={text} /></b>{/if}
       </div>
     {/each}

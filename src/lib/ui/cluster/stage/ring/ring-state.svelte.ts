@@ -7,6 +7,7 @@ import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
 import { facesOf } from '#ui/cluster/model/faces.ts';
 import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
 import { haloRadii } from '#ui/cluster/signs/proportions.ts';
 import { wordRadiusMin } from './face-words.ts';
 import { forkMarkOf } from './fork-mark.ts';
@@ -142,10 +143,19 @@ export class RingState {
     const isInSlot = Boolean(this.#input().lie?.outcomes);
     return {
       face: this.faces.bySeat.get(id),
+      pending: this.#pendingAt(id),
       isInSlot,
       words: this.#words,
       usualEra: this.#usualEra,
     };
+  }
+
+  #pendingAt(id: ReplicaId) {
+    const word = this.#input().dotValue;
+    const { log = [], commitIndex = 0 } = this.#seats.find((seat) => seat.id === id)?.summary ?? {};
+    const waiting = log.filter(({ index }) => index > commitIndex);
+    if (!word || !waiting.some(({ batch }) => colouredValueIn(batch) === word)) return undefined;
+    return { word, colour: this.faces.colourOf(word) };
   }
 
   /** Returns the index of the partition side that contains replica `id`, or -1 if it is not in the ring. */

@@ -39,6 +39,8 @@ export interface LookContext {
   readonly face?: Face | undefined;
   /** The words of all faces on the stage. */
   readonly words?: readonly string[] | undefined;
+  /** The word of the write that plays, if the replica has it in its log and has not executed it. */
+  readonly pending?: { readonly word: string; readonly colour: string } | undefined;
   /** The term or view of most replicas. Any other stands out. */
   readonly usualEra?: number | undefined;
   /** Whether the face shows a disputed slot. The present term or view would seem to be that slot's, so it is left out. */
@@ -85,7 +87,7 @@ export function usualEraOf(seats: readonly SeatView[]): number | undefined {
 
 type Inside = Pick<
   ReplicaLook,
-  'fill' | 'isFaded' | 'caption' | 'isCaptionVerbatim' | 'text' | 'isWord' | 'era'
+  'fill' | 'isFaded' | 'caption' | 'isCaptionVerbatim' | 'text' | 'isWord' | 'era' | 'pending'
 >;
 
 /** The inside of a circle in a protocol without a store: its round or phase. */
@@ -142,9 +144,14 @@ function faceInsideOf(seat: SeatView, context: LookContext): Inside {
   }
   if (radius < wordRadiusMin) return common;
   if (face.blank) return { ...common, caption: blankCaptionOf(face.blank, radius) };
-  if (key === null && word === null) return { ...common, caption: 'empty' };
+  const pending = context.pending && {
+    text: `${fittingFaceWordOf(context.pending.word, [], radius)}?`,
+    colour: context.pending.colour,
+  };
+  if (key === null && word === null) return { ...common, pending, caption: 'empty' };
   return {
     ...common,
+    pending,
     caption: key === null ? undefined : fittingFaceWordOf(key, [], 0.8 * radius),
     isCaptionVerbatim: true,
     text: word === null ? '–' : fittingFaceWordOf(word, words, radius),

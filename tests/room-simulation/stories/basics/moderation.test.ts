@@ -10,6 +10,7 @@ import { epochOn, sessionOf, storeOn, traceOn, viewOf, screenOn } from '../helpe
 import {
   expectOnScreens,
   inLobby,
+  inRoom,
   plainDevices,
   screenWaitMsMax,
   waitFor,
@@ -122,3 +123,30 @@ test('[T6] in the middle of a lesson, the facilitator blanks the wall, renames a
     },
     { people: plainDevices(2) },
   ));
+
+test.each([
+  { hidden: 'RUDE', later: ['x'.repeat(150), 'y'.repeat(150)], hidesFirst: true },
+  { hidden: 'RUDE', later: ['x', 'y'], hidesFirst: false },
+  { hidden: `RUDE${'x'.repeat(250)}`, later: ['y'], hidesFirst: true },
+])(
+  '[T6] no face shows a hidden part of an appended value: case %#',
+  ({ hidden, later, hidesFirst }) =>
+    inRoom(async (room, [ana, ben, cleo]) => {
+      const append = async (person: Person, text: string) => {
+        await runCommand(room, person, `append lunch = ${text}`);
+        await room.pass(1_500);
+      };
+      const hide = async () => {
+        const rows = present(ana.screen).filterText(room.facilitatorActions.written());
+        const row = present(rows.find(({ text }) => text === hidden));
+        await room.facilitatorActions.hide(row.fingerprints, true);
+      };
+      await append(cleo, 'hello');
+      await append(ben, hidden);
+      if (hidesFirst) void hide();
+      await room.pass(1_000);
+      for (const text of later) await append(cleo, text);
+      if (!hidesFirst) void hide();
+      await expectNoTrace(room, room.people, 'RUDE');
+    }),
+);

@@ -4,6 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
+import { indexedTextCharactersMax } from './writer-index.ts';
 
 export interface WrittenValuePart {
   readonly text: string;
@@ -63,6 +64,21 @@ export class ValuePartIndex {
       .filter((known) => value.startsWith(known.value))
       .sort((a, b) => b.value.length - a.value.length);
     return asBefore(value, longest?.parts ?? []);
+  }
+
+  /**
+   * The parts that begin in `start` at or after the character `from`, if a known value begins with `start`. A replica's
+   * last write can be such a beginning: it is cut off, or it is older than the known value.
+   */
+  partsIn(start: string, from: number): readonly WrittenValuePart[] {
+    const known = [...this.#byKey.values()].findLast(({ value }) => value.startsWith(start));
+    const mayBeCut = start.length >= indexedTextCharactersMax;
+    let end = 0;
+    return (known?.parts ?? []).filter(({ text }) => {
+      const begin = end;
+      end += text.length;
+      return begin >= from && (mayBeCut ? begin < start.length : end <= start.length);
+    });
   }
 
   /** The values with several parts, the newest first. */

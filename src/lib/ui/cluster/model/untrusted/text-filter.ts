@@ -29,7 +29,10 @@ const stringsMax = 4_096;
 /** Copies plain data, and replaces its tags by text. Untagged parts and class instances are not copied. */
 export type UntrustedTextFilter = <T>(data: T) => T;
 
-type Source = Pick<Moderation, 'rules' | 'names' | 'nameOf' | 'isAdmitted' | 'lacksWriter'>;
+type Source = Pick<
+  Moderation,
+  'rules' | 'names' | 'nameOf' | 'isAdmitted' | 'lacksWriter' | 'valueParts'
+>;
 
 /** Returns the filter for the current rules and names. It stays the same function while its results are valid. */
 export function createTextFilter(moderation: Source): () => UntrustedTextFilter {
@@ -126,8 +129,7 @@ class Filter {
     const filtered = parts.map(({ text, writer }, i) => {
       // Harmless parts can add up to an offensive word. So hide a removed guest's part even if others wrote the same.
       const isOfRemoved = parts.length > 1 && writer !== null && this.#hidesWriter(writer);
-      const hasHiddenPart =
-        writer === null && this.#isListed(prefixes[i] ?? '', wholeValueFingerprintOf);
+      const hasHiddenPart = writer === null && this.#endsWithHiddenPart(prefixes[i] ?? '', text);
       return isOfRemoved || hasHiddenPart ? hiddenTextPlaceholder : this.#text(text);
     });
     // A value that was hidden as a whole stays hidden when somebody appends to it.
@@ -135,6 +137,14 @@ class Filter {
       this.#isListed(prefix, textFingerprintOf),
     );
     return (lastHidden < 0 ? '' : hiddenTextPlaceholder) + filtered.slice(lastHidden + 1).join('');
+  }
+
+  /** Whether `end`, the undivided end of `value`, holds a hidden part. The tab may have learnt its parts only later. */
+  #endsWithHiddenPart(value: string, end: string): boolean {
+    if (this.#hidden.size === 0) return false;
+    if (this.#isListed(value, wholeValueFingerprintOf)) return true;
+    const parts = this.#moderation.valueParts.partsIn(value, value.length - end.length);
+    return parts.some(({ text }) => this.#isListed(text, textFingerprintOf));
   }
 
   #isHidden(text: string): boolean {

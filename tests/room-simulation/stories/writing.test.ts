@@ -347,8 +347,8 @@ describe('a short rest', () => {
   const press = (person: Person, word: string) =>
     performAction(person, { type: 'send', command: putLunch(word) });
   const lunchOn = (person: Person) => storeOn(person).lunch;
-  const announce = (person: Person, subject: 'write' | 'lie') =>
-    sessionOf(person).router.broadcast({ type: 'active', subject, agoMs: 0 });
+  const announce = (person: Person, subject: 'write' | 'lie' | 'fault', agoMs = 0) =>
+    sessionOf(person).router.broadcast({ type: 'active', subject, agoMs });
   /** Plays `story` in a room of four people that has written twice. */
   const inWritingRoom = (story: Parameters<typeof inRoom>[0], protocol: ProtocolName = 'raft') =>
     inRoom(
@@ -442,6 +442,27 @@ describe('a short rest', () => {
       }
       expect(count).toBeGreaterThanOrEqual(2);
     }));
+
+  test.each([
+    { subject: 'write', afterMs: 1_000, agoMs: 0 },
+    { subject: 'fault', afterMs: 7_980, agoMs: 7_000 },
+  ] as const)(
+    'a false $subject between its lies gives a seat no longer rest',
+    ({ subject, afterMs, agoMs }) =>
+      inWritingRoom(async (room, [, ben]) => {
+        const roundMs = 8_000;
+        sessionOf(ben).writer.close();
+        await room.pass(500);
+        let count = 0;
+        for (let ms = 0; ms < 2 * lieRestsMsMax; ms += roundMs) {
+          announce(ben, 'lie');
+          count += (await writesDuring(room, afterMs)).length;
+          announce(ben, subject, agoMs);
+          count += (await writesDuring(room, roundMs - afterMs)).length;
+        }
+        expect(count).toBeGreaterThan(0);
+      }),
+  );
 
   test('the wall does not call a resting group stalled', () =>
     inLobby(

@@ -158,7 +158,7 @@ export class RoomWriter {
   }
 
   #onAction(subject: ActiveMessage['subject'], at: number): void {
-    if (subject === 'write' || subject === 'lie') this.#epoch?.rest.begin(subject, at);
+    if (subject === 'write' || subject === 'lie') this.#epoch?.rest.begin(subject, at, this.#now);
     if (subject === 'fault') this.#endRest(at);
     this.tick();
   }
@@ -167,7 +167,7 @@ export class RoomWriter {
   #endRest(at: number): void {
     const rest = this.#epoch?.rest;
     const wasOn = rest?.isOn(this.#now);
-    rest?.end(at);
+    rest?.end(at, this.#now);
     if (wasOn && !rest?.isOn(this.#now)) this.#restartTurns();
   }
 
@@ -223,7 +223,7 @@ export class RoomWriter {
     }
     if (event.type === 'store' && event.from === id && !isSame(event.entries, epoch.entries)) {
       epoch.entries = event.entries;
-      epoch.rest.noteChange();
+      epoch.rest.noteChange(this.#now);
     }
     if (event.type === 'steps' && event.from === id) {
       const open = event.batch.summary.instances?.open;

@@ -16,7 +16,7 @@ export class ShortRest {
   /** The newest rest. */
   #from = -Infinity;
   #until = -Infinity;
-  /** The newest series of rests for lies. */
+  /** The newest series of rests for lies. It ends when this tab stops resting for it, whatever time a member names. */
   #liesFrom = -Infinity;
   #liesUntil = -Infinity;
   /** The time of the newest action that has counted. A new link may bring older ones. */
@@ -41,31 +41,34 @@ export class ShortRest {
   }
 
   /** The store of this tab's replica has changed. */
-  noteChange(): void {
+  noteChange(now: number): void {
     this.#hasChanged = true;
-    if (this.#unconfirmedAt !== null) this.#beginForWrite(this.#unconfirmedAt);
+    if (this.#unconfirmedAt !== null) this.#beginForWrite(this.#unconfirmedAt, now);
   }
 
-  begin(cause: RestCause, at: number): void {
+  begin(cause: RestCause, at: number, now: number): void {
     if (at < this.#actedAt) return;
     this.#actedAt = at;
-    if (cause === 'write') this.#beginForWrite(at);
+    if (cause === 'write') this.#beginForWrite(at, now);
     else this.#beginForLie(at);
   }
 
-  end(at: number): void {
+  end(at: number, now: number): void {
     if (at < this.#actedAt) return;
     this.#actedAt = at;
     this.#unconfirmedAt = null;
     this.#until = Math.min(this.#until, at);
-    this.#liesUntil = Math.min(this.#liesUntil, at);
+    this.#liesUntil = Math.min(this.#liesUntil, now);
   }
 
   /** Each such rest needs a change of the store. So false announcements stop no more writes than real ones would. */
-  #beginForWrite(at: number): void {
-    this.#liesUntil = Math.min(this.#liesUntil, at);
-    if (this.#hasChanged) this.#rest(at, at + restMsAfter('write', this.#timing));
-    else this.#unconfirmedAt = at;
+  #beginForWrite(at: number, now: number): void {
+    if (!this.#hasChanged) {
+      this.#unconfirmedAt = at;
+      return;
+    }
+    this.#liesUntil = Math.min(this.#liesUntil, now);
+    this.#rest(at, at + restMsAfter('write', this.#timing));
   }
 
   #beginForLie(at: number): void {

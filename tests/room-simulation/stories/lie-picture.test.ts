@@ -18,9 +18,9 @@ import { expectOnScreens, expectWithin, inOrderedRoom, waitFor } from './helpers
 
 const words: LieWords = ['gnocchi', 'falafel'];
 
-function tell(liar: Person, victims: readonly Person[]): void {
+function tell(liar: Person, victims: readonly Person[], told = words): void {
   const places = victims.map((one) => present(seatOn(liar, one)).index);
-  present(startFirstLie(liar, { victims: places, accomplices: [], words }));
+  present(startFirstLie(liar, { victims: places, accomplices: [], words: told }));
 }
 
 /** The faces on the ring of `viewer`, in the order of the seats. */
@@ -200,6 +200,17 @@ describe('after a fork under Raft', () => {
         expect(viewOf(ben).lie).toMatchObject({ what: 'proposals' });
       }),
   );
+
+  test('Try it under PBFT tells the newer of two lies to the same replicas', () =>
+    afterFork(async (room, [, ben, cleo]) => {
+      tell(ben, [cleo], ['bread', 'tea']);
+      await room.pass(5_000);
+      void room.facilitatorActions.switchToPbft();
+      await expectOnScreens(room, room.people, arrowsOn, {
+        bread: ['Ana', 'Bot 1'],
+        tea: ['Cleo'],
+      });
+    }));
 
   test.each(['another change', 'lies are forbidden'])('nobody lies again if %s', (reason) =>
     afterFork(async (room, [, ben]) => {

@@ -53,7 +53,8 @@ export class LieRepeater {
     this.#session = session;
     session.listen((event) => {
       if (event.type === 'epoch') this.#begin(event.run);
-      if (event.type === 'declared' && event.from === session.id) this.#remember();
+      // New words for the same victims do not change the declaration, so they bring no `declared` event.
+      if (event.type === 'changed' && session.forensics.isLying) this.#remember();
       if (event.type === 'steps') this.#onStarted(event.from);
     });
   }

@@ -127,7 +127,6 @@ test('[T6] in the middle of a lesson, the facilitator blanks the wall, renames a
 test.each([
   { hidden: 'RUDE', later: ['x'.repeat(150), 'y'.repeat(150)], hidesFirst: true },
   { hidden: 'RUDE', later: ['x', 'y'], hidesFirst: false },
-  { hidden: `RUDE${'x'.repeat(250)}`, later: ['y'], hidesFirst: true },
 ])(
   '[T6] no face shows a hidden part of an appended value: case %#',
   ({ hidden, later, hidesFirst }) =>
@@ -150,3 +149,21 @@ test.each([
       await expectNoTrace(room, room.people, 'RUDE');
     }),
 );
+
+test('[T6] no face shows the beginning of a long hidden part', () =>
+  inRoom(async (room, [ana, ben, cleo]) => {
+    const hidden = `RUDE${'x'.repeat(250)}`;
+    await runCommand(room, ben, `put note = ${hidden}`);
+    await room.pass(1_500);
+    const rows = present(ana.screen).filterText(room.facilitatorActions.written());
+    void room.facilitatorActions.hide(
+      present(rows.find(({ text }) => text === hidden)).fingerprints,
+      true,
+    );
+    await runCommand(room, cleo, 'put lunch = hello');
+    performAction(ben, { type: 'send', command: { op: 'append', key: 'lunch', value: hidden } });
+    await room.pass(3_000);
+    const facesOn = (viewer: Person) =>
+      viewOf(viewer).seats.map(({ summary }) => summary?.lastWrite?.value);
+    await expectOnScreens(room, room.people, facesOn, Array(3).fill('hello(hidden)'));
+  }));

@@ -35,6 +35,8 @@ export function valuePrefixesOf(parts: readonly WrittenValuePart[]): string[] {
   return parts.map(({ text }) => (prefix += text));
 }
 
+const mayBeCut = (text: string): boolean => text.length >= indexedTextCharactersMax;
+
 export class ValuePartIndex {
   /** For each key, its latest value that has several parts. The least recently reported key comes first. */
   readonly #byKey = new BoundedMap<string, { value: string; parts: readonly WrittenValuePart[] }>(
@@ -58,10 +60,13 @@ export class ValuePartIndex {
     return parts;
   }
 
-  /** Splits a value that a client has read into parts. The value may be longer than any that a store has reported. */
+  /** Splits a read value or a last write into parts. It may be longer than any that a store has reported, or cut off. */
   of(value: string): readonly WrittenValuePart[] {
     const [longest] = [...this.#byKey.values()]
-      .filter((known) => value.startsWith(known.value))
+      .filter(
+        (known) =>
+          value.startsWith(known.value) || (mayBeCut(value) && known.value.startsWith(value)),
+      )
       .sort((a, b) => b.value.length - a.value.length);
     return asBefore(value, longest?.parts ?? []);
   }
@@ -72,12 +77,11 @@ export class ValuePartIndex {
    */
   partsIn(start: string, from: number): readonly WrittenValuePart[] {
     const known = [...this.#byKey.values()].findLast(({ value }) => value.startsWith(start));
-    const mayBeCut = start.length >= indexedTextCharactersMax;
     let end = 0;
     return (known?.parts ?? []).filter(({ text }) => {
       const begin = end;
       end += text.length;
-      return begin >= from && (mayBeCut ? begin < start.length : end <= start.length);
+      return begin >= from && (mayBeCut(start) ? begin < start.length : end <= start.length);
     });
   }
 

@@ -4,6 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
+import { indexedTextCharactersMax } from './writer-index.ts';
 
 export interface WrittenValuePart {
   readonly text: string;
@@ -34,6 +35,8 @@ export function valuePrefixesOf(parts: readonly WrittenValuePart[]): string[] {
   return parts.map(({ text }) => (prefix += text));
 }
 
+const mayBeCut = (text: string): boolean => text.length >= indexedTextCharactersMax;
+
 export class ValuePartIndex {
   /** For each key, its latest value that has several parts. The least recently reported key comes first. */
   readonly #byKey = new BoundedMap<string, { value: string; parts: readonly WrittenValuePart[] }>(
@@ -57,12 +60,29 @@ export class ValuePartIndex {
     return parts;
   }
 
-  /** Splits a value that a client has read into parts. The value may be longer than any that a store has reported. */
+  /** Splits a read value or a last write into parts. It may be longer than any that a store has reported, or cut off. */
   of(value: string): readonly WrittenValuePart[] {
     const [longest] = [...this.#byKey.values()]
-      .filter((known) => value.startsWith(known.value))
+      .filter(
+        (known) =>
+          value.startsWith(known.value) || (mayBeCut(value) && known.value.startsWith(value)),
+      )
       .sort((a, b) => b.value.length - a.value.length);
     return asBefore(value, longest?.parts ?? []);
+  }
+
+  /**
+   * The parts that begin in `start` at or after the character `from`, if a known value begins with `start`. A replica's
+   * last write can be such a beginning: it is cut off, or it is older than the known value.
+   */
+  partsIn(start: string, from: number): readonly WrittenValuePart[] {
+    const known = [...this.#byKey.values()].findLast(({ value }) => value.startsWith(start));
+    let end = 0;
+    return (known?.parts ?? []).filter(({ text }) => {
+      const begin = end;
+      end += text.length;
+      return begin >= from && (mayBeCut(start) ? begin < start.length : end <= start.length);
+    });
   }
 
   /** The values with several parts, the newest first. */

@@ -34,6 +34,7 @@ import { toBeSignedWithShare } from '#protocols/shared/kit/signatures/aggregate.
 import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Event } from '#protocols/shared/contract/replica.ts';
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -644,11 +645,20 @@ const voteTwice: LieKind = doubleVoteLie(
 /** The liar stops after this many reads for each replica. With leaders by reputation, its turn may never come. */
 const readsPerVoterMax = 4;
 
+/** The most events with requests that the liar holds back. Clients repeat the others. */
+const heldEventsMax = 64;
+
 /**
  * Keeps the first write in the liar's own pool until it leads. An idle cluster stays in its view, so the liar has the
- * others order one read after another.
+ * others order one read after another. Its block must hold no other write, so it first lets its pool drain.
+ *
+ * @param held gets the events with other requests, which the replica has not seen
  */
-function awaitTurn({ first, second }: TwoWrites<SignedRequest>, liar: Liar): HotStuffLie {
+function awaitTurn(
+  { first, second }: TwoWrites<SignedRequest>,
+  liar: Liar,
+  held: Event<HotStuffMessage>[],
+): HotStuffLie {
   const { self, state, voters } = liar;
   const others = voters.filter((id) => id !== self);
   const keepSecret = (effect: HotStuffEffect): readonly HotStuffEffect[] => {
@@ -661,12 +671,19 @@ function awaitTurn({ first, second }: TwoWrites<SignedRequest>, liar: Liar): Hot
   return (event, step) => {
     const reads = signedRequestsIn(event, hotStuffLie.twoWords);
     if (reads) return sendTo(others, { type: 'REQUEST', requests: reads });
+    const mayRead = readCount < readsPerVoterMax * voters.length;
+    const hasRequests =
+      event.type === 'request' || (event.type === 'receive' && event.message.type === 'REQUEST');
+    if (hasRequests && mayRead) {
+      if (held.length < heldEventsMax) held.push(event);
+      return [];
+    }
     const effects = step(event).flatMap(keepSecret);
-    if (!state.requests.has(first)) effects.push(...step(asForwarded(self, first)));
+    if (state.requests.size === 0) effects.push(...step(asForwarded(self, first)));
     if (effects.some((effect) => effect.type === 'apply' && effect.writer === self))
       isReading = false;
     const hasProposed = effects.some((one) => one.type === 'send' && isProposal(one.message, liar));
-    if (isReading || hasProposed || readCount >= readsPerVoterMax * voters.length) return effects;
+    if (isReading || hasProposed || !mayRead) return effects;
     isReading = true;
     const read = { op: 'get', key: lunchKey } as const;
     const job = signingJob(hotStuffLie.twoWords, second.seq + ++readCount, [read]);
@@ -711,14 +728,19 @@ const tellTwoWords: LieKind = signedTwoWordsLie(
     convictedBy: ['E1'],
   },
   (writes, liar) => {
-    let stage = awaitTurn(writes, liar);
+    const held: Event<HotStuffMessage>[] = [];
+    let stage = awaitTurn(writes, liar, held);
     const dispute = oneDispute<HotStuffMessage, HotStuffNote>((message) => {
       if (!isProposal(message, liar)) return null;
       const block = withSecondWrite(message.block, writes);
       if (block && !dispute.hasBegun()) stage = voteAfterEcho(block.view, writes.victims);
       return block && withBlock(message, block, liar);
     }, writes.tell);
-    return (event, step) => dispute.edit(stage(event, step));
+    return (event, step) => {
+      const effects = dispute.edit(stage(event, step));
+      const released = dispute.hasBegun() ? held.splice(0) : [];
+      return [...effects, ...released.flatMap((one) => dispute.edit(stage(one, step)))];
+    };
   },
 );
 

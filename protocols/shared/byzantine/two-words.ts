@@ -51,6 +51,9 @@ export interface TwoWrites<R extends ClientRequest = ClientRequest> {
 type Card<M, S, N> = Pick<BehaviourKind<M, S, N>, 'id' | 'waitsFor' | 'forecast'> &
   Required<Pick<BehaviourKind<M, S, N>, 'tellsWords'>>;
 
+const oneListenerText =
+  'Only one other replica hears you, so the copies may stay equal. Try it with three.';
+
 const commonCard = {
   attacks: 'proposals',
   title: 'Tell the others two different things',
@@ -70,6 +73,7 @@ export function twoWordsLie<M, S, N>(
   return {
     ...commonCard,
     ...card,
+    forecast: (room) => (room.n > 2 ? card.forecast(room) : oneListenerText),
     convictedBy: [],
     begin: (behaviour, liar) =>
       afterDrawing((seq) => {

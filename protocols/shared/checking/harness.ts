@@ -81,8 +81,8 @@ export interface TestHarness<M, S, N> {
    */
   readonly featuredLies: readonly string[];
   /**
-   * The lie that the menu offers first to a leader, and to any other replica. It takes effect with the next command
-   * or input, without waiting for a fault. By default, both are the first of `featuredLies`.
+   * The lie that the menu offers first to a leader, and to any other replica. It waits for no fault. With a log, it
+   * needs no command either. By default, both are the first of `featuredLies`.
    */
   readonly defaultLies?: { readonly leader: string; readonly other: string };
   /**

@@ -11,7 +11,7 @@ import { bySuiteSize } from '../../setup/suite-size.ts';
 import { startFirstLie } from '../fuzzer/first-lie-check.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
-import { performAction, runCommand } from './helpers/actions.ts';
+import { performAction, runCommand, sendCommand } from './helpers/actions.ts';
 import { ownLiarViewOn } from './helpers/evidence.ts';
 import { gunzipText, replayFile, saveRun } from './helpers/saved-run.ts';
 import {
@@ -200,6 +200,22 @@ describe.each(protocolRows(lyingLogs))('%s, after a crash', (protocol) => {
   );
 });
 
+test.each(staged.flatMap((protocol) => [true, false].map((leads) => ({ protocol, leads }))))(
+  '$protocol: the two words have their slot for themselves while others write; the liar leads: $leads',
+  ({ protocol, leads }) =>
+    inOrderedRoom({ protocol }, async (room) => {
+      const liar = await chooseLiar(room, leads);
+      const others = peopleExcept(room.people, liar);
+      tell(liar, others.slice(0, 1));
+      for (let i = 0; i < 30; i++) {
+        sendCommand(present(others[i % others.length]), `put other = ${i}`);
+        await room.pass(20);
+      }
+      const told = words.map((word) => `lunch = ${word}`).sort();
+      await expectOnScreens(room, [liar], (one) => Object.keys(arrowsOn(room, one)).sort(), told);
+    }),
+);
+
 test.each(staged)('%s: new words tell a new lie', (protocol) =>
   inOrderedRoom({ protocol }, async (room) => {
     const liar = await chooseLiar(room, true);
@@ -209,7 +225,8 @@ test.each(staged)('%s: new words tell a new lie', (protocol) =>
     tell(liar, [present(victim)]);
     await expectOnScreens(
       room,
-      [liar],
+      // With signatures, the first proof is all that the others get.
+      protocolNamed(protocol).signed ? [liar] : room.people,
       (one) => arrowsOn(room, one),
       arrowsFor(rest, [present(victim)]),
     );

@@ -7,7 +7,9 @@ import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
 import { briefTextOf, wordsForBatch } from '#ui/cluster/lies/lie-versions.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';
+import { lastWriteOf } from '#ui/cluster/model/faces.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
 import { hasTooManyLiars, liarsToleratedIn } from './claims.ts';
 import type { Harm } from '#runtime/room/accountability/harm.ts';
 import { disputedCopiesOf } from './dispute.ts';
@@ -55,7 +57,12 @@ const titleValueCharactersMax = 24;
 /** Names what two copies have: `Ben has sushi, and Bot 1 has pizza.` `null` unless that tells them apart. */
 function copiesSentence(situation: Situation, harm: Harm): string | null {
   const copies = harm.type === 'disagreement' && disputedCopiesOf(situation, harm.index);
-  if (!copies) return null;
+  // After a later write, the copies no longer have these words.
+  if (
+    !copies ||
+    copies.some(({ seat, batch }) => lastWriteOf(seat)?.word !== colouredValueIn(batch))
+  )
+    return null;
   const [first, second] = copies.map(({ seat, batch }) => {
     const words = wordsForBatch(batch);
     const text = briefTextOf(words);

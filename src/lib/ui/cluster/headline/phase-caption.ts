@@ -30,7 +30,7 @@ export function phaseCaptionOf(
   const { terms } = protocolNamed(header.protocol);
   const phase = phases[current];
   const name = phase ? nameOf(phase, terms) : 'execute';
-  const sentence = phase ? sentenceOf(phase, terms, seats) : 'the replicas change their copies';
+  const sentence = phase ? sentenceOf(phase, terms, seats) : 'each replica applies it to its copy';
   return {
     title: `${name.charAt(0).toUpperCase()}${name.slice(1)}: ${sentence}.`,
     remark: `Your write, in slow motion. It took ${formatLatency(latencyMs)}.`,

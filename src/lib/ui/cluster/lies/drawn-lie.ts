@@ -157,7 +157,7 @@ export const emptyLieSchedule: LieSchedule = { current: null, seen: [] };
 
 /**
  * Decides which lie is drawn in `scene`; returns `before` if nothing has changed. While a lie is drawn, further lies of
- * the same liar are skipped, and those of other liars wait.
+ * the same liar are skipped unless the logs show them, and those of other liars wait.
  * @param given the convictions, and the reports of this screen's own replicas
  */
 export function nextLieSchedule(
@@ -189,7 +189,9 @@ function chooseLie(
 ): ScheduledLie | null {
   const mayFollow = ({ liar, source }: KnownLie): boolean => {
     if (!running || (source === 'proof' && running.lie.source !== 'proof')) return true;
-    return liar !== running.lie.liar && now >= running.since + lieDrawnMsMin;
+    // New words for the same victims change no declaration, so only the logs show that the liar has gone on.
+    if (liar === running.lie.liar) return source === 'logs' && running.logged !== null;
+    return now >= running.since + lieDrawnMsMin;
   };
   const candidates = fresh.filter(mayFollow);
   const lie = candidates.find(({ source }) => source === 'proof') ?? candidates[0];

@@ -645,12 +645,25 @@ const voteTwice: LieKind = doubleVoteLie(
 /** The liar stops after this many reads for each replica. With leaders by reputation, its turn may never come. */
 const readsPerVoterMax = 4;
 
+/** Whether the pool has a request that is in no certified block. The replica would put it into its next one. */
+function hasUnproposedRequests({ requests, highQCBlock, lastCommitted }: Liar['state']): boolean {
+  const proposed: Batch[] = [];
+  for (
+    let node = highQCBlock;
+    node?.block && node.height > lastCommitted.height;
+    node = node.parent
+  )
+    proposed.push(node.block.batch);
+  return !requests.roundRobin(proposed).next().done;
+}
+
 /** The most events with requests that the liar holds back. Clients repeat the others. */
 const heldEventsMax = 64;
 
 /**
  * Keeps the first write in the liar's own pool until it leads. An idle cluster stays in its view, so the liar has the
- * others order one read after another. Its block must hold no other write, so it first lets its pool drain.
+ * others order one read after another. Its block must hold no other write, so it takes no further request, and
+ * waits until those in its pool are in blocks.
  *
  * @param held gets the events with other requests, which the replica has not seen
  */
@@ -679,7 +692,7 @@ function awaitTurn(
       return [];
     }
     const effects = step(event).flatMap(keepSecret);
-    if (state.requests.size === 0) effects.push(...step(asForwarded(self, first)));
+    if (!hasUnproposedRequests(state)) effects.push(...step(asForwarded(self, first)));
     if (effects.some((effect) => effect.type === 'apply' && effect.writer === self))
       isReading = false;
     const hasProposed = effects.some((one) => one.type === 'send' && isProposal(one.message, liar));

@@ -101,6 +101,8 @@ export const stepSchema = v.variant('type', [
     at,
     client: countSchema,
     pauseTicks: v.nullable(countSchema),
+    /** Set if each word gets a number, so that no command comes twice. */
+    isNumbered: v.exactOptional(v.literal(true)),
   }),
   v.strictObject({
     type: v.literal('query'),

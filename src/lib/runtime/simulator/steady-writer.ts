@@ -41,6 +41,7 @@ export class SteadyWriter {
   /** The value that was last sent for `lunch`, by anybody. */
   #lunch: string | null = null;
   #wroteAt: Ticks = -Infinity;
+  #isNumbered = false;
   #isPollScheduled = false;
   #writes = 0;
   readonly #simulation: Simulation;
@@ -56,9 +57,10 @@ export class SteadyWriter {
   }
 
   /** Starts the writer, without a pause before its first write. If `pauseTicks` is `null`, stops it. */
-  set({ client, pauseTicks }: Extract<ScriptStep, { type: 'writer' }>): void {
+  set({ client, pauseTicks, isNumbered }: Extract<ScriptStep, { type: 'writer' }>): void {
     this.client = client;
     this.#pauseTicks = pauseTicks;
+    this.#isNumbered = isNumbered ?? false;
     this.#idleTicks = pauseTicks ?? 0;
     this.#restTicks = 0;
     this.#schedulePoll();
@@ -144,6 +146,7 @@ export class SteadyWriter {
     const command = automaticWrite(this.#writes++, this.#lunch);
     this.#lunch = command.value;
     this.#wroteAt = this.#simulation.queue.now;
-    this.#simulation.clients.ask(client, command);
+    const value = this.#isNumbered ? `${command.value} ${this.#writes}` : command.value;
+    this.#simulation.clients.ask(client, { ...command, value });
   }
 }

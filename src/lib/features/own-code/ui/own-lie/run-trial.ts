@@ -114,7 +114,7 @@ function scriptOf({ protocol, switches, names }: LieTrialInput, harness: AnyHarn
     switches: [...switches],
     names: [...names],
   };
-  const steps = stepsAt(0, { type: 'writer', client: nodes, pauseTicks });
+  const steps = stepsAt(0, { type: 'writer', client: nodes, pauseTicks, isNumbered: true });
   const script = { title: 'Your own lie', protocol, bug: null, world, steps, until: 0 };
   // If a timeout decides who leads first, fire the first replica's timer early, so that this replica leads.
   const probe = timelineOf(script, harness);

@@ -21,7 +21,8 @@ import {
 } from '../helpers/translator.ts';
 
 const phone = { width: 360, height: 640 };
-const ownWords = /\b(Ana|Ben|Eva|Ida|S\d|[Pp]izza|soup|tea|lunch|Raft|PBFT|Synod)\b/;
+/** Names and data. In "What is for lunch?", the word is prose. */
+const ownWords = /\b(Ana|Ben|Eva|Ida|S\d|[Pp]izza|soup|tea|(?<!for )lunch|Raft|PBFT|Synod)\b/;
 
 test('a lesson is played to its verdict in another language', async ({ page }) => {
   await page.setViewportSize(phone);

@@ -157,6 +157,12 @@ test('a guest of the hall gets the answer of a slow cluster after “unknown”'
   expect(present(recovered).tookMs).toBeGreaterThan(hallWriteLimits.timeoutMs);
 });
 
+test('a lie that is told before its reopened page has news of the others does not wait', async () => {
+  const acts = 'close 2 0 8000, lie from the menu 2 0 0, read the screens 0 0 0';
+  const { failure } = await play(`1 pbft wifi writing demo; Ana, Ben, Cleo, Dan; ${acts}`);
+  expect(failure).toBeNull();
+});
+
 test('the offer of PBFT orders nothing in a room that runs it', async () => {
   const offer = vi.spyOn(ClusterStarter.prototype, 'switchToPbft');
   const { failure } = await play('1 pbft wifi; Ana, Ben, Cleo, Dan; change the cluster 0 609 3000');

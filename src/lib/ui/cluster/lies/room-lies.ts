@@ -7,7 +7,7 @@ import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { ProposalIndex } from '#ui/cluster/model/events/proposal-index.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import { hasNoNews, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import {
   convictedLie,
   type DrawnLie,
@@ -54,8 +54,11 @@ export class RoomLies {
     const { id, forensics } = this.#session;
     const fresh = forensics.lies.filter(({ number }) => number > this.#lastRead);
     this.#lastRead = fresh.at(-1)?.number ?? this.#lastRead;
-    const told = fresh.length > 0 ? toldLiesOf(fresh, unreachedFrom(id, currentSeats())) : [];
-    this.#firstLies.update(forensics.lying, told);
+    const seats = fresh.length > 0 ? currentSeats() : [];
+    // Two words are told only once, after their receivers have answered. A page that has just opened may not know that yet.
+    const hasWords = forensics.lying.at(-1)?.words !== undefined;
+    const judged = seats.filter((seat) => !(hasWords && hasNoNews(seat)));
+    this.#firstLies.update(forensics.lying, toldLiesOf(fresh, unreachedFrom(id, judged)));
   }
 
   /** Ends the picture of the lie, because the person has written or has closed it. */

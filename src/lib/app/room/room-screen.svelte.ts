@@ -106,6 +106,7 @@ export class RoomScreen {
   readonly #handle: JoinedRoom;
   /** The hash part of the invitation URL, including the `#`. */
   readonly #inviteHash: string;
+  readonly #isDemo: () => boolean;
   #siteUrl = '';
   readonly #platform: MemberPlatform;
   readonly #eventLog = new EventLog(
@@ -128,8 +129,9 @@ export class RoomScreen {
   #isInspecting = false;
   readonly #redraw: RedrawScheduler;
 
-  constructor(handle: JoinedRoom, inviteHash: string) {
+  constructor(handle: JoinedRoom, inviteHash: string, isDemo: () => boolean) {
     this.#handle = handle;
+    this.#isDemo = isDemo;
     this.session = handle.session;
     this.#platform = handle.session.platform;
     this.#inviteHash = inviteHash;
@@ -459,7 +461,12 @@ export class RoomScreen {
     const link = this.#siteUrl + this.#inviteHash;
     const url = session.door.hall ? hallInvitationUrl(link) : link;
     const inviteUrl = withFacilitatorName(url, this.#filter()(known.facilitatorName));
-    const header = { ...known, inviteUrl, tabUrl: this.#inviteHash };
+    const header = {
+      ...known,
+      inviteUrl,
+      tabUrl: this.#inviteHash,
+      isDemo: this.#isDemo() && !group,
+    };
     const { forensics = null, lie = null } = this.#lies?.at(now, seats) ?? {};
     const liar = forensics?.liar ?? null;
     const view = {

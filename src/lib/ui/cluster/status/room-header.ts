@@ -41,6 +41,8 @@ export interface RoomHeader {
   readonly inviteUrl: string;
   /** The URL for opening this room in another tab of this browser. */
   readonly tabUrl: string;
+  /** Whether the room began as a demo in this browser. It is `false` in the browser of a guest. */
+  readonly isDemo: boolean;
   readonly phase: 'joining' | 'lobby' | 'running' | 'ended' | 'removed' | 'failed';
   /** Why the room failed or ended, in words. */
   readonly problem: string;
@@ -109,7 +111,7 @@ export function roomHeaderOf(
   session: ScreenSession,
   seats: readonly SeatView[],
   { signaling, problem, mayOrder, group, facilitation, nextEpoch, plannedSeats }: RoomHeaderContext,
-): Omit<RoomHeader, 'inviteUrl' | 'tabUrl'> {
+): Omit<RoomHeader, 'inviteUrl' | 'tabUrl' | 'isDemo'> {
   const { run, roomConfig, code } = session;
   const name = run?.setting.protocol ?? roomConfig?.protocol ?? defaultProtocol;
   const protocol = protocolNamed(name);

@@ -164,7 +164,7 @@ test('a lie that is told before its reopened page has news of the others does no
 });
 
 test('the offer of PBFT orders nothing in a room that runs it', async () => {
-  const offer = vi.spyOn(ClusterStarter.prototype, 'switchToPbft');
+  const offer = vi.spyOn(ClusterStarter.prototype, 'repeatLieUnder');
   const { failure } = await play('1 pbft wifi; Ana, Ben, Cleo, Dan; change the cluster 0 609 3000');
   expect(offer).toHaveBeenCalledOnce();
   expect(failure).toBeNull();

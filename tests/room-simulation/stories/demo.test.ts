@@ -57,10 +57,7 @@ test('bots take the seats of blocked tabs without a wait, and a deputy opens one
     await expectWithin(room, 3_000, () => seatsOn(ben), ['Ana', 'Ben', 'Bot 1', 'Bot 2']);
     await writeKey(room, ben, 'before');
     const { tabs } = present(ben.tab.app);
-    const standIns = () => viewOf(ben).seats.filter(({ id }) => tabs.isStandIn(id));
-    expect(standIns()).toHaveLength(2);
-
-    tabs.expectTab('later', present(standIns()[1]).id);
+    tabs.expectTab('later', present(viewOf(ben).seats[3]).id);
     const eva = loadTab(room, ben, 'later');
     await expectOnScreens(room, room.people, seatsOn, ['Ana', 'Ben', 'Bot 1', 'Eva']);
     await expectOnScreens(room, [eva], (tab) => storeKeysOn(tab).includes('before'), true);

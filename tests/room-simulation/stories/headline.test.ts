@@ -222,7 +222,7 @@ test('under Raft the headline names the harm, and the same people go on under PB
     for (let i = 0; i < 30; i++) await runLoad(room, [ana], { inFlight: 1, durationMs: 1 });
     expect(room.people.map(topicOn)).toEqual(['harm', 'harm', 'harm']);
 
-    void room.facilitatorActions.switchToPbft();
+    void room.facilitatorActions.repeatLieUnder('pbft');
     await waitFor(room, screenWaitMsMax, () => ben.view?.header.protocol === 'pbft');
     await expectOnScreens(room, room.people, topicOn, 'calm');
     const names = viewOf(ben).seats.map(({ name }) => name);

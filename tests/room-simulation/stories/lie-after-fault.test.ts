@@ -114,7 +114,7 @@ describe('PBFT', () => {
 
   test('a room that changes to it has complaints', () =>
     inRoom(async (room) => {
-      void room.facilitatorActions.switchToPbft();
+      void room.facilitatorActions.repeatLieUnder('pbft');
       await expectOnScreens(room, room.people, (one) => viewOf(one).header.switches, [
         'complaints',
       ]);

@@ -193,7 +193,7 @@ describe('after a fork under Raft', () => {
     (isStopped) =>
       afterFork(async (room, [, ben]) => {
         if (isStopped) await press(room, ben, 'Stop lying');
-        void room.facilitatorActions.switchToPbft();
+        void room.facilitatorActions.repeatLieUnder('pbft');
         await expectOnScreens(room, room.people, convictedNamesOn, ['Ben']);
         const arrows = { gnocchi: ['Ana', 'Bot 1'], falafel: ['Cleo'] };
         await expectOnScreens(room, room.people, arrowsOn, arrows);
@@ -206,7 +206,7 @@ describe('after a fork under Raft', () => {
     afterFork(async (room, [, ben, cleo]) => {
       tell(ben, [cleo], ['bread', 'tea']);
       await room.pass(5_000);
-      void room.facilitatorActions.switchToPbft();
+      void room.facilitatorActions.repeatLieUnder('pbft');
       await expectOnScreens(room, room.people, arrowsOn, {
         bread: ['Ana', 'Bot 1'],
         tea: ['Cleo'],
@@ -220,7 +220,7 @@ describe('after a fork under Raft', () => {
         const seats = [ben, ...peopleExcept(room.people, ben)].map((one) => sessionOf(one).id);
         void facilitatorActions.changeCluster({ protocol: 'pbft', state: 'empty', seats });
       } else {
-        void facilitatorActions.allowLies(false).then(() => facilitatorActions.switchToPbft());
+        void facilitatorActions.allowLies(false).then(() => facilitatorActions.repeatLieUnder('pbft'));
       }
       await waitFor(room, 15_000, () => viewOf(ben).header.protocol === 'pbft');
       await room.pass(15_000);

@@ -116,10 +116,10 @@ test('the same room under PBFT gets one bot, and keeps its keys', () =>
 
 test('a late press of Try it under PBFT does not empty the cluster that the first has started', () =>
   inRoom(async (room, [ana, ben]) => {
-    void room.facilitatorActions.switchToPbft();
+    void room.facilitatorActions.repeatLieUnder('pbft');
     await expectOnScreens(room, room.people, epochOn, 2);
     await writeKey(room, ben, 'lunch', screenWaitMsMax);
-    void room.facilitatorActions.switchToPbft();
+    void room.facilitatorActions.repeatLieUnder('pbft');
     await room.pass(2_000);
     expect([epochOn(ana), storeKeysOn(ana)]).toEqual([2, ['lunch']]);
   }));

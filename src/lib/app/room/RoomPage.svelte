@@ -137,6 +137,7 @@
     startLinearizabilityCheck: (local) => screen.startLinearizabilityCheck(local),
     setInspecting: screen.setInspecting.bind(screen),
     closeLie: () => screen.closeLie(),
+    setSuggestionsClosed: (isClosed) => screen.setSuggestionsClosed(isClosed),
     saveTranscript: () => void saveTranscript(screen.session),
     findStep: createStepFinder(screen.session),
     giveSample: (seats) => screen.session.files.giveSample(seats),

@@ -17,7 +17,7 @@
   import { groupLeaderNoteOf } from './group-leader-note.ts';
   import LieEditorLoader from './LieEditorLoader.svelte';
   import MemberSwitcher from './MemberSwitcher.svelte';
-  import { blockedTabsNoteOf, closedTabsNoteOf, openInTabButtonOf } from './open-in-tab.ts';
+  import { closedTabsNoteOf, openInTabButtonOf } from './open-in-tab.ts';
   import type { RoomScreen } from './room-screen.svelte.ts';
   import { backButtonLabel, type BackButtonTarget } from './select-screen.ts';
 
@@ -36,7 +36,6 @@
   const { screen, view, actions, backTo, watching, startButtons, files }: Props = $props();
   const app = getApp();
   const { screens, lifecycle, tabs } = app;
-  const blockedTabs = $derived(blockedTabsNoteOf(app, view));
   const closedTabs = $derived(closedTabsNoteOf(app, view));
   const groupLeader = $derived(groupLeaderNoteOf(screens));
   const workshop = $derived(screen.lessons);
@@ -109,7 +108,6 @@
     {#if backTo?.type === 'lesson' && workshop.view?.caption}
       <Note text={workshop.view.caption} label="In the lesson" icon="book" tone="ok" />
     {/if}
-    {#if blockedTabs}<Note {...blockedTabs} label="Blocked tabs" icon="bot" tone="ok" />{/if}
     {#if closedTabs}
       <!-- Reopening a tab saves the cluster, so no other offer may hide this note. -->
       <div class="always"><Note {...closedTabs} label="Closed tabs" icon="disk" tone="ok" /></div>
@@ -123,7 +121,7 @@
       />
     {/if}
     <!-- Do not ask to keep the screen on in a demo: its replicas share one device, so they all sleep together. -->
-    {#if lifecycle.showsScreenNote && !tabs.isDemo(view.header.code)}
+    {#if lifecycle.showsScreenNote && !view.header.isDemo}
       <KeepScreenOnNote onRead={() => lifecycle.dismissScreenNote()} />
     {/if}
   {/snippet}

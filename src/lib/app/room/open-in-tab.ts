@@ -38,24 +38,12 @@ export function openInTabButtonOf(
   return { label: 'Open in a tab', onPress };
 }
 
-/** The note that bots stand in for blocked demo tabs, with a button to open a tab; `null` if none can be opened. */
-export function blockedTabsNoteOf(app: App, view: RoomView): TabNote | null {
-  const standIns = view.seats.filter(({ id, bot }) => bot !== '' && app.tabs.isStandIn(id));
-  const action = standIns[0] && openInTabButtonOf(app, view, standIns[0]);
-  if (!action) return null;
-  const text =
-    standIns.length === 1
-      ? 'The browser blocked a tab, so a bot has that seat.'
-      : `The browser blocked ${standIns.length} tabs, so bots have those seats.`;
-  return { text, action };
-}
-
 /** The note that offers to reopen a demo's closed tab, and so restart its replica. `null` if none is closed. */
 export function closedTabsNoteOf(
-  app: Pick<App, 'tabs' | 'platform'>,
+  app: Pick<App, 'platform'>,
   { header, seats, members }: RoomView,
 ): TabNote | null {
-  if (!app.tabs.isDemo(header.code)) return null;
+  if (!header.isDemo) return null;
   const gone = seats.filter(
     ({ id, bot, stale, condition }) =>
       stale && bot === '' && condition !== 'removed' && !members.some((one) => one.id === id),

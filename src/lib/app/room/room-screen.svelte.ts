@@ -58,6 +58,7 @@ import { roomSplitViewOf } from '#ui/screens/groups/room-split-view.ts';
 import { storeViewOf } from '#ui/cluster/model/store-view.ts';
 import { PictureHistory } from '#ui/screens/room/picture-history.ts';
 import { SlowWrite } from '#ui/screens/room/slow-write.ts';
+import { SuggestionTracker } from '#ui/screens/room/suggestions/suggestion-tracker.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
@@ -115,6 +116,7 @@ export class RoomScreen {
   );
   readonly #commands = new CommandHistory();
   readonly #slowWrite: SlowWrite;
+  readonly #suggestions: SuggestionTracker;
   readonly #eventLogger: EventLogger;
   /** The current epoch's cluster, as its traces show it; `null` before the first epoch. */
   #liveCluster: LiveCluster | null = null;
@@ -144,6 +146,7 @@ export class RoomScreen {
     this.#slowWrite = new SlowWrite(this.session.id, this.#platform.clock, () =>
       this.#redraw.now(),
     );
+    this.#suggestions = new SuggestionTracker(this.session);
     const { moderation } = this.session;
     this.#filter = createTextFilter(moderation);
     this.#tagging = new UntrustedTextTagger(moderation);
@@ -212,6 +215,11 @@ export class RoomScreen {
   /** Ends the picture of a lie. */
   closeLie(): void {
     this.#lies?.goOn();
+    this.#redraw.now();
+  }
+
+  setSuggestionsClosed(isClosed: boolean): void {
+    this.#suggestions.setClosed(isClosed);
     this.#redraw.now();
   }
 
@@ -505,7 +513,9 @@ export class RoomScreen {
       ...botSeatsOf(session, seats, mayOrder ? bots : null),
     };
     this.#history.keep(view, now, seatTrackers.sent);
-    return { ...view, slowWrite: this.#slowWrite.update(view, now) };
+    const slowWrite = this.#slowWrite.update(view, now);
+    const suggestion = this.#suggestions.update({ ...view, slowWrite }, now);
+    return { ...view, slowWrite, suggestion };
   }
 
   get #cluster(): ClusterTracker | undefined {

@@ -16,7 +16,7 @@ import { roomHash } from '#ui/base/addresses/addresses.ts';
 import { noticeTexts, type NoticeKind } from '#ui/base/kit/text/notices.ts';
 import type { OpenedTab } from './open-tab.ts';
 import { openOwnTabChannel, type OwnTabChannel, type OwnTabMessage } from './tab-channel.ts';
-import { botIdsOf, replaceBot, waitForTabs, type SeatingHost } from './tab-seating.ts';
+import { replaceBot, waitForTabs, type SeatingHost } from './tab-seating.ts';
 
 /** What this class needs of the app. */
 interface OpeningApp {
@@ -70,13 +70,12 @@ const silentSecondsMax = 20;
 const fileAnswerMsMax = 700;
 
 /**
- * Storage keys of three lists that all tabs share: the codes of demo rooms, the bots that replace blocked tabs, and the
- * codes of demos whose tabs WebRTC could not connect. Each list keeps only its newest entries.
+ * Storage keys of two lists that all tabs share: the codes of demo rooms, and the codes of demos whose tabs WebRTC could
+ * not connect. Each list keeps only its newest entries.
  */
 const demoKey = 'synod-demo';
-const standInsKey = 'synod-demo-bots';
 const noPathKey = 'synod-demo-no-path';
-/** A fourth such list: the unused tickets for which any tab has given an invitation, each with its room's code. */
+/** A third such list: the unused tickets for which any tab has given an invitation, each with its room's code. */
 const ticketsKey = 'synod-tickets';
 const listedMax = 32;
 
@@ -139,11 +138,6 @@ export class OwnTabs {
   /** Whether the room with this code began as a demo in this browser. */
   isDemo(code: string): boolean {
     return this.#list(demoKey).includes(code);
-  }
-
-  /** Whether `bot` has its seat because the browser blocked a tab. */
-  isStandIn(bot: MemberId): boolean {
-    return this.#list(standInsKey).includes(bot);
   }
 
   /** Whether the demo in the room `code` has only bots because WebRTC could not link two tabs. */
@@ -251,7 +245,6 @@ export class OwnTabs {
     }
     const opened = tabs.filter(({ isBlocked }) => !isBlocked);
     await facilitatorActions.addBots(tabs.length - opened.length);
-    this.#addToList(standInsKey, botIdsOf(session));
     const awaited = opened.map(({ ticket, window }) => ({
       member: () => this.#expected.get(ticket)?.member ?? null,
       isGivenUp: () => window?.closed || this.#expected.get(ticket)?.state === 'cancelled',

@@ -27,7 +27,7 @@ const stepMsMax = 120_000;
 /** The attempts to take over a bot's seat. If several tabs join at once, only one concurrent seat change succeeds. */
 const seatTriesMax = 5;
 
-export const botIdsOf = ({ roomConfig }: ScreenSession): MemberId[] =>
+const botIdsOf = ({ roomConfig }: ScreenSession): MemberId[] =>
   roomConfig?.bots.map(({ id }) => id) ?? [];
 
 /**

@@ -60,7 +60,7 @@ function changeCluster(context: ScreenFuzzContext) {
   const { facilitatorActions } = screen;
   const protocol = drawNextProtocol(context);
   const size = seatsForOneFault(protocol) + random.between(0, 1);
-  const switchToPbft = () => facilitatorActions.switchToPbft();
+  const switchToPbft = () => facilitatorActions.repeatLieUnder('pbft');
   const order = random.pick([
     () => facilitatorActions.changeCluster({ protocol }),
     () => facilitatorActions.changeCluster({ protocol, switches: [], size }),

@@ -1,4 +1,4 @@
-/** *Try it under PBFT*: the liar of one cluster tells the same two words in the next, as its first leader. */
+/** *Try it under PBFT*, or under Raft: the liar of one cluster tells the same two words in the next, from its first seat. */
 import type { Behaviour, LieWords } from '#protocols/shared/checking/behaviour.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
@@ -41,7 +41,7 @@ export async function repeatedLie<Id>(
 }
 
 /** How long the lie waits for replicas that have not started, in ms. */
-const startMsMax = 8_000;
+export const repeatedLieWaitMsMax = 8_000;
 
 /** Repeats this member's last lie with words, if an epoch asks for that and gives it the first seat. */
 export class LieRepeater {
@@ -91,7 +91,7 @@ export class LieRepeater {
       platform.load(() => repeatedLie(protocol, told, roster)).then(behave, () => undefined);
     };
     this.#pending = { unheard: new Set(roster), tell };
-    clock.setTimeout(tell, startMsMax);
+    clock.setTimeout(tell, repeatedLieWaitMsMax);
   }
 
   /** A replica that has not started would miss its word. */

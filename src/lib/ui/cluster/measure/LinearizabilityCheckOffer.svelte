@@ -1,17 +1,28 @@
 <script lang="ts">
   import Note from '#ui/base/kit/Note.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
 
-  /** Offers the linearizability check for a while after the last cut link has healed. */
-  const { seats, onCheck }: { readonly seats: readonly SeatView[]; readonly onCheck: () => void } =
-    $props();
-  const offeredMs = 45_000;
+  /** Offers the linearizability check after the last cut link has healed, until the next crash or lie. */
+  interface Props {
+    readonly seats: readonly SeatView[];
+    /** How long the offer stands at most, in ms. */
+    readonly offeredMs?: number | undefined;
+    readonly onCheck: () => void;
+  }
+  const { seats, offeredMs = 45_000, onCheck }: Props = $props();
   const isCut = $derived(seats.some(({ faults }) => faults.some(({ cut }) => cut)));
   let wasCut = $state(false);
   const isOffered = $derived(wasCut && !isCut && !seats.some(({ summary }) => summary?.instances));
 
+  const faultCount = $derived(
+    seats.filter(isReplicaDown).length + seats.filter(({ liar }) => liar).length,
+  );
+  let faultCountBefore = 0;
+
   $effect(() => {
     if (isCut) wasCut = true;
+    else if (faultCount > faultCountBefore) wasCut = false;
+    faultCountBefore = faultCount;
   });
   $effect(() => {
     if (!isOffered) return;

@@ -1,3 +1,8 @@
+<script lang="ts" module>
+  export const facilitatorTools = ['partition', 'freeze', 'lessons', 'people'] as const;
+  export type FacilitatorTool = (typeof facilitatorTools)[number];
+</script>
+
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -8,29 +13,34 @@
   import type { FacilitatorActions } from './facilitator-actions.ts';
   import FreezeButton from './FreezeButton.svelte';
 
-  /** The facilitator's most used buttons. They appear in the top bar if it is wide, and otherwise in its menu. */
+  /** The facilitator's most used buttons. Each appears in the top bar or in its menu. */
   interface Props {
+    readonly tools: readonly FacilitatorTool[];
     readonly header: RoomHeader;
     readonly seats: readonly SeatView[];
     readonly actions: FacilitatorActions;
     /** The button *Lessons*. */
     readonly lessons: Snippet;
   }
-  const { header, seats, actions, lessons }: Props = $props();
+  const { tools, header, seats, actions, lessons }: Props = $props();
   const timeTravel = getTimeTravel();
 </script>
 
 <fieldset disabled={timeTravel().picture !== null}>
-  <PartitionButton
-    {seats}
-    quorum={header.quorum}
-    partition={header.partition}
-    onPartition={actions.partition}
-  />
-  <FreezeButton isFrozen={header.frozen} onFreeze={actions.freeze} />
-  {@render lessons()}
+  {#if tools.includes('partition')}
+    <PartitionButton
+      {seats}
+      quorum={header.quorum}
+      partition={header.partition}
+      onPartition={actions.partition}
+    />
+  {/if}
+  {#if tools.includes('freeze')}
+    <FreezeButton isFrozen={header.frozen} onFreeze={actions.freeze} />
+  {/if}
+  {#if tools.includes('lessons')}{@render lessons()}{/if}
 </fieldset>
-<PeopleButton isTool />
+{#if tools.includes('people')}<PeopleButton isTool />{/if}
 
 <style>
   /* The fieldset only disables the buttons while the user views the past. It must not affect the layout. */

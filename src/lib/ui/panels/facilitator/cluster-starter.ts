@@ -1,6 +1,6 @@
 /** Starts the first cluster of a room, or changes the running one. Both add the bots that are missing. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { defaultSwitchChoice, protocolNamed, seatsForOneFault } from '#protocols/registry.ts';
+import { defaultSwitchChoice, type ProtocolName, protocolNamed, seatsForOneFault } from '#protocols/registry.ts';
 import { withLiarFirst } from '#runtime/room/accountability/repeated-lie.ts';
 import type { EpochPlan } from '#runtime/room/config/epoch-changer.ts';
 import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
@@ -109,17 +109,17 @@ export class ClusterStarter {
   }
 
   /**
-   * Restarts the cluster under PBFT with an empty store, and with the liar as the primary. Does nothing if another
-   * facilitator has already switched.
+   * Restarts the cluster under `protocol` with an empty store, and with the liar in the first seat. Does nothing if
+   * another facilitator has already switched.
    */
-  async switchToPbft(): Promise<void> {
+  async repeatLieUnder(protocol: ProtocolName): Promise<void> {
     const { roomConfig, forensics } = this.#handle.session;
     const running = roomConfig?.genesis?.genesis;
-    if (running?.protocol === 'pbft') return;
+    if (running?.protocol === protocol) return;
     const liars = (running?.roster ?? []).filter(({ id }) => forensics.declarationOf(id).hasLied);
     const liar =
       liars.find(({ id }) => forensics.declarationOf(id).behaviours.length > 0) ?? liars[0];
-    await this.change({ protocol: 'pbft', state: 'empty', liar: liar?.id });
+    await this.change({ protocol, state: 'empty', liar: liar?.id });
   }
 
   /** Starts an epoch without the removed members. Adds only as many bots as are needed to tolerate a fault. */

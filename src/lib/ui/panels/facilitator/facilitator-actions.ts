@@ -4,7 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
-import type { RoomProtocolName } from '#protocols/registry.ts';
+import type { ProtocolName, RoomProtocolName } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { seatTransferRequest, type SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
@@ -42,10 +42,10 @@ export interface FacilitatorActions
   /** Requests the next epoch, and adds the bots that it needs. Resolves as {@link newEpoch} does. */
   changeCluster(change: ClusterChange): Promise<void>;
   /**
-   * Restarts under PBFT with the same people, adding bots as needed. The store starts empty, as the logs may have
-   * diverged. The liar is the first primary, and tells its two words again.
+   * Restarts under `protocol` with the same people, adding bots as needed. The store starts empty, as the logs may have
+   * diverged. The liar gets the first seat, and tells its two words again.
    */
-  switchToPbft(): Promise<void>;
+  repeatLieUnder(protocol: ProtocolName): Promise<void>;
   /**
    * Requests exactly this epoch. If it carries the state over, it may still be pending when this resolves: see
    * `RoomHeader.nextEpoch`.
@@ -130,7 +130,7 @@ export function facilitatorActionsOf(
     startAnew: () => starter.startAnew(choices),
     startWith: (people, size) => starter.startWith(people, size),
     changeCluster: (change) => starter.change(change),
-    switchToPbft: () => starter.switchToPbft(),
+    repeatLieUnder: (protocol) => starter.repeatLieUnder(protocol),
     newEpoch: (choice) => starter.order(choice),
     chooseSeats: (size) => beforeStart(chooseSeats(size)),
     chooseProtocol: (protocol) => beforeStart(facilitator.setProtocol(protocol)),

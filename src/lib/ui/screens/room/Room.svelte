@@ -22,6 +22,8 @@
   import RoomSheets, { type RoomSheet } from './RoomSheets.svelte';
   import type { RoomView, RoomActions } from './room-view.ts';
   import { presentPictureOf } from './slow-write.ts';
+  import type { SuggestionActions } from './suggestions/suggestion.ts';
+  import SuggestionLine from './suggestions/SuggestionLine.svelte';
 
   /** The screen of a running room. The app passes in its own parts, such as lessons and editors, as snippets. */
   interface Props {
@@ -96,6 +98,16 @@
   let isWritingLie = $state(false);
   setLieEditorOpener(() => (isWritingLie = true));
 
+  const suggestion = $derived(past || view.suggestion?.isClosed ? null : view.suggestion);
+  const suggestionActions: SuggestionActions = $derived({
+    ...actions,
+    openLies(seat) {
+      actions.giveDock(seat);
+      controls?.openLies();
+    },
+    openInvitation: () => (sheet = 'invite'),
+  });
+
   function onkeydown(event: KeyboardEvent) {
     const action = keyAction(event, event.target);
     if (action === null || document.querySelector('dialog[open]')) return;
@@ -137,7 +149,7 @@
       room={header}
       liar={view.forensics?.liar}
       onProof={() => layout.inspect('Lies')}
-      onPbft={actions.switchToPbft}
+      onPbft={suggestion?.repeatsLie ? undefined : () => actions.repeatLieUnder('pbft')}
       onNewCluster={mayOrder && !isPlain
         ? () => actions.changeCluster({ state: 'empty' })
         : undefined}
@@ -152,6 +164,13 @@
       onInspect={(tab) => layout.inspect(tab)}
       children={moreNotices}
     />
+    {#if suggestion}
+      <SuggestionLine
+        {suggestion}
+        actions={suggestionActions}
+        onClose={() => actions.setSuggestionsClosed(true)}
+      />
+    {/if}
   {/snippet}
   {#snippet ring()}
     <Ring

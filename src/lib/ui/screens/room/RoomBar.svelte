@@ -14,7 +14,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import ClusterStatus from '#ui/panels/layout/ClusterStatus.svelte';
   import TopBar from '#ui/panels/layout/TopBar.svelte';
-  import FacilitatorTools from '#ui/panels/facilitator/FacilitatorTools.svelte';
+  import FacilitatorTools, { type FacilitatorTool, facilitatorTools } from '#ui/panels/facilitator/FacilitatorTools.svelte';
   import RoomBadges from './RoomBadges.svelte';
   import RoomMenu from './RoomMenu.svelte';
   import type { RoomSheet } from './RoomSheets.svelte';
@@ -34,13 +34,21 @@
   const wide = new MediaQuery(media.wide);
   const phone = new MediaQuery(media.phone);
   const showsCode = $derived(!header.group && (!back || !phone.current));
+  /** A demo's bar has no tools for workshops. A frozen demo shows the way back. */
+  const inBar = $derived.by((): readonly FacilitatorTool[] => {
+    if (!wide.current) return [];
+    if (!header.isDemo) return facilitatorTools;
+    return header.frozen ? ['partition', 'freeze'] : ['partition'];
+  });
+  const inMenu = $derived(facilitatorTools.filter((tool) => !inBar.includes(tool)));
 </script>
 
-{#snippet facilitatorTools()}
+{#snippet toolButtons(tools: readonly FacilitatorTool[])}
   {#if header.facilitator}
-    <FacilitatorTools {header} seats={view.seats} {actions} {lessons} />
+    <FacilitatorTools {tools} {header} seats={view.seats} {actions} {lessons} />
   {/if}
 {/snippet}
+{#snippet menuTools()}{@render toolButtons(inMenu)}{/snippet}
 
 <TopBar>
   <h1 class="unseen">
@@ -67,11 +75,12 @@
     <RoomBadges {header} />
   </ClusterStatus>
   {#snippet tools()}
-    {#if wide.current}{@render facilitatorTools()}{/if}
+    {@render toolButtons(inBar)}
     <RoomMenu
       {view}
       {actions}
-      tools={wide.current ? undefined : facilitatorTools}
+      tools={inMenu.length > 0 ? menuTools : undefined}
+      offersKeepWriting={!wide.current}
       offersInvite={!showsCode}
       {menuItems}
       {onSheet}

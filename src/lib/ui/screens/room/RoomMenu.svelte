@@ -17,15 +17,17 @@
   interface Props {
     readonly view: RoomView;
     readonly actions: RoomActions;
-    /** The facilitator's tools, if the bar is too narrow for them. The menu then also shows *Keep writing*. */
+    /** The facilitator's tools that the bar does not show, if there are any. */
     readonly tools: Snippet | undefined;
+    /** Whether *Keep writing* stands beside those tools, because the dock is too narrow for it. */
+    readonly offersKeepWriting: boolean;
     /** Whether the menu shows *Invite*, because the bar does not show the room's code. */
     readonly offersInvite: boolean;
     /** A facilitator's buttons for activities, the wall and the remote. */
     readonly menuItems: Snippet;
     readonly onSheet: (sheet: RoomSheet) => void;
   }
-  const { view, actions, tools, offersInvite, menuItems, onSheet }: Props = $props();
+  const { view, actions, tools, offersKeepWriting, offersInvite, menuItems, onSheet }: Props = $props();
   const { header, seatTransfers } = $derived(view);
   const { isByHand } = $derived(header.facilitation);
   const timeTravel = getTimeTravel();
@@ -53,13 +55,13 @@
     {#if tools}
       <MenuGroup title="Lead the room">
         {@render tools()}
-        <fieldset disabled={isPast}>
+        {#if offersKeepWriting}<fieldset disabled={isPast}>
           <KeepWritingSwitch
             isOn={header.writing !== 'off'}
             blocker={header.writingBlocker}
             onChange={actions.keepWriting}
           />
-        </fieldset>
+        </fieldset>{/if}
       </MenuGroup>
     {/if}
     <MenuGroup title="The cluster">
@@ -95,6 +97,11 @@
     </MenuGroup>
   {/if}
   {#snippet screenItems()}
+    {#if view.suggestion?.isClosed}
+      <button type="button" onclick={() => actions.setSuggestionsClosed(false)}>
+        <Icon name="help" />Show suggestions
+      </button>
+    {/if}
     {#if offersInvite}{@render opens('invite', 'qr', 'Invite…')}{/if}
     {@render opens('recording', 'record', 'Recording…')}
     {#if !header.facilitator && !header.group}{@render opens(

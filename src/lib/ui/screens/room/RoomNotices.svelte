@@ -28,6 +28,9 @@
       files.offer.source !== files.file.source,
   );
 
+  /** A demo soon goes on to its next suggestion. */
+  const besideSuggestionMs = 10_000;
+
   function showFile() {
     inspector.seat = null;
     onInspect('Replica');
@@ -47,6 +50,7 @@
 {#key header.epoch}
   <LinearizabilityCheckOffer
     seats={view.seats}
+    offeredMs={view.suggestion?.isClosed === false ? besideSuggestionMs : undefined}
     onCheck={() => {
       onInspect('Measured');
       actions.startLinearizabilityCheck(false);

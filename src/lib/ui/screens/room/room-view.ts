@@ -22,6 +22,7 @@ import type { RoomSplitView } from '#ui/screens/groups/room-split-view.ts';
 import type { LobbyView } from '#ui/screens/lobby/lobby-view.ts';
 import type { PeopleSheetView } from '#ui/panels/people/people-view.ts';
 import type { SlowWriteView } from './slow-write.ts';
+import type { SuggestionView } from './suggestions/suggestion-tracker.ts';
 
 /** All data of a room's screen, published as a whole. */
 export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleSheetView {
@@ -29,6 +30,8 @@ export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleS
   readonly events: readonly EventLogLine[];
   /** The person's own write in slow motion; `null` unless one plays. `seats` and `flights` always are the present. */
   readonly slowWrite: SlowWriteView | null;
+  /** The next thing to try in a demo; `null` in other rooms, and if nothing is left. */
+  readonly suggestion: SuggestionView | null;
   /** The space–time diagram; `null` before the first epoch. */
   readonly steps: SpaceTimeView | null;
   /** Whether this screen gets only some of the other replicas' messages while its inspector is closed. */
@@ -62,5 +65,7 @@ export interface RoomActions extends FacilitatorActions, RoomMoveActions, Replic
   readonly setInspecting: (isInspecting: boolean) => void;
   /** Ends the picture of a lie on this screen. */
   readonly closeLie: () => void;
+  /** Closes a demo's line of suggestions, or shows it again. */
+  readonly setSuggestionsClosed: (isClosed: boolean) => void;
   leave(): void;
 }

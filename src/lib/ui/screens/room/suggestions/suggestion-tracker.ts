@@ -1,0 +1,76 @@
+/** Remembers what the visitor of a demo has tried. All tabs of the browser share that, and it survives a reload. */
+import * as v from 'valibot';
+import { repeatedLieWaitMsMax } from '#runtime/room/accountability/repeated-lie.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
+import { demos } from '#ui/screens/entry/demos.ts';
+import {
+  type DemoView,
+  experiments,
+  experimentsIn,
+  type Suggestion,
+  suggestionOf,
+} from './suggestion.ts';
+
+const storageKey = 'synod-demo-suggestions';
+/** The storage keeps this many demos, the newest last. */
+const demosMax = 8;
+
+const recordSchema = v.object({
+  code: v.string(),
+  tried: v.array(v.picklist(experiments)),
+  isClosed: v.boolean(),
+});
+type DemoRecord = v.InferOutput<typeof recordSchema>;
+const storedSchema = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(recordSchema)), []);
+
+export interface SuggestionView extends Suggestion {
+  /** Whether the visitor has closed the line. The menu then offers it again. */
+  readonly isClosed: boolean;
+}
+
+export class SuggestionTracker {
+  readonly #session: ScreenSession;
+  /** When this screen first showed the current epoch, in ms. */
+  #shown = { epoch: 0, since: 0 };
+
+  constructor(session: ScreenSession) {
+    this.#session = session;
+  }
+
+  /** Notes what `view` shows at `now` (in ms), and returns the next suggestion; `null` if there is none. */
+  update(view: DemoView, now: number): SuggestionView | null {
+    const { isDemo, facilitator, phase, protocol, frozen, bug, writingBlocker, epoch } = view.header;
+    // Other protocols, a planted bug, a lesson and an activity call for other experiments.
+    const isPlain = demos.some((demo) => demo.protocol === protocol) && !bug && !writingBlocker;
+    if (!isDemo || !facilitator || phase !== 'running' || !isPlain || frozen) return null;
+    if (this.#shown.epoch !== epoch) this.#shown = { epoch, since: now };
+
+    const record = this.#load();
+    const fresh = experimentsIn(view).filter((one) => !record.tried.includes(one));
+    const tried = [...record.tried, ...fresh];
+    if (fresh.length > 0) this.#save({ ...record, tried });
+    const isYoung = now - this.#shown.since <= 2 * repeatedLieWaitMsMax;
+    const expectsLie = isYoung && Boolean(this.#session.run?.genesis.repeatsLie);
+    const suggestion = suggestionOf(view, { tried, expectsLie });
+    return suggestion && { ...suggestion, isClosed: record.isClosed };
+  }
+
+  setClosed(isClosed: boolean): void {
+    this.#save({ ...this.#load(), isClosed });
+  }
+
+  #load(): DemoRecord {
+    const { code } = this.#session;
+    return this.#all().find((one) => one.code === code) ?? { code, tried: [], isClosed: false };
+  }
+
+  #save(record: DemoRecord): void {
+    const others = this.#all().filter(({ code }) => code !== record.code);
+    const text = JSON.stringify([...others, record].slice(-demosMax));
+    this.#session.platform.browserStorage.set(storageKey, text);
+  }
+
+  #all(): readonly DemoRecord[] {
+    return v.parse(storedSchema, this.#session.platform.browserStorage.get(storageKey));
+  }
+}

@@ -1,0 +1,209 @@
+/**
+ * The next thing to try in a demo: write; crash the leader; partition; lie; the same lie under the other protocol; add a
+ * phone. It follows from what has happened, whichever button did that. Each fault is repaired before the next one.
+ */
+import { protocolNamed } from '#protocols/registry.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { hasReplicaSettings, type FaultAction } from '#runtime/controls/actions.ts';
+import { offeredWords, putLunch } from '#runtime/controls/sample-commands.ts';
+import { harmIn, leadershipOf } from '#ui/cluster/headline/claims.ts';
+import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
+import { lastWriteOf } from '#ui/cluster/model/faces.ts';
+import { suggestedPartition } from '#ui/cluster/model/partition.ts';
+import { isLeading, isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { RoomActions, RoomView } from '../room-view.ts';
+
+/** What a visitor can have seen: `fork` is the harm of a lie without signatures, and `conviction` the proof of one. */
+export const experiments = ['write', 'crash', 'partition', 'fork', 'conviction', 'phone'] as const;
+export type Experiment = (typeof experiments)[number];
+
+export type DemoView = Pick<RoomView, 'header' | 'seats' | 'commands' | 'convictions' | 'slowWrite'>;
+
+/** What the button of a suggestion can do. */
+export interface SuggestionActions extends Pick<
+  RoomActions,
+  'perform' | 'performAt' | 'giveDock' | 'partition' | 'repeatLieUnder' | 'changeCluster'
+> {
+  /** Gives the dock to `seat`, and opens its sheet of lies. */
+  openLies(seat: ReplicaId): void;
+  openInvitation(): void;
+}
+
+export interface Suggestion {
+  readonly text: string;
+  /** Absent while the visitor should only watch. */
+  readonly button?: { readonly label: string; readonly press: (on: SuggestionActions) => unknown };
+  /** Whether the button tells the lie again, so that the headline need not offer that too. */
+  readonly repeatsLie?: true;
+}
+
+export interface DemoProgress {
+  readonly tried: readonly Experiment[];
+  /** Whether this cluster has begun in order to repeat a lie, which may still come. */
+  readonly expectsLie: boolean;
+}
+
+/** The experiments that `view` shows right now. */
+export function experimentsIn(view: DemoView): readonly Experiment[] {
+  const { header, seats, commands } = view;
+  const hasStableLeader = leadershipOf(protocolNamed(header.protocol)) === 'stable';
+  const crashed = seats.filter(({ condition }) => condition === 'crashed');
+  const isShown: Record<Experiment, boolean> = {
+    write: commands.length > 0,
+    crash: crashed.some(({ summary }) => summary?.role === 'leader' || !hasStableLeader),
+    partition: header.partition !== null,
+    fork: lieResultIn(view) === 'fork',
+    conviction: lieResultIn(view) === 'conviction',
+    phone: false,
+  };
+  return experiments.filter((experiment) => isShown[experiment]);
+}
+
+/** `null` if nothing is left to try. */
+export function suggestionOf(view: DemoView, progress: DemoProgress): Suggestion | null {
+  const isUntried = (experiment: Experiment): boolean => !progress.tried.includes(experiment);
+  const isLieUntried = view.header.lies && (isUntried('fork') || isUntried('conviction'));
+  const untried = [
+    isUntried('write') && write(view),
+    isUntried('crash') && crashLeader(view),
+    isUntried('partition') && partition(view),
+    isLieUntried && lie(view),
+    isUntried('phone') && addPhone,
+  ].find((suggestion) => suggestion);
+  if (!untried) return null;
+  if (view.header.nextEpoch) return { text: 'The cluster changes.' };
+  return (
+    (isLieUntried ? afterLie(view, progress) : null) ??
+    repair(view) ??
+    watching(view) ??
+    untried
+  );
+}
+
+function lieResultIn(view: DemoView): 'fork' | 'conviction' | null {
+  if (view.convictions.length > 0) return 'conviction';
+  if (protocolNamed(view.header.protocol).signed) return null;
+  return harmIn(view) && view.seats.some(({ hasLied }) => hasLied) ? 'fork' : null;
+}
+
+/** The leader, if this tab can act on it. */
+const leaderInReach = ({ seats }: DemoView): SeatView | undefined =>
+  seats.find((seat) => seat.isInReach && isLeading(seat) && isConfirmedLeader(seats, seat));
+
+const ownSeatOf = ({ seats }: DemoView): SeatView | undefined =>
+  seats.find(({ mine }) => mine) ?? seats.find(({ isInReach }) => isInReach);
+
+/** Acts on a replica, and gives it the dock, where the visitor sees its own button for that. */
+const actOn =
+  ({ id }: SeatView, action: FaultAction) =>
+  (on: SuggestionActions): void => {
+    on.giveDock(id);
+    on.performAt(id, action);
+  };
+
+// The experiments
+
+function write({ seats }: DemoView): Suggestion {
+  const present = seats.map((seat) => lastWriteOf(seat)?.word);
+  const word = offeredWords.find((one) => !present.includes(one)) ?? offeredWords[0];
+  return {
+    text: 'Each circle holds a copy of one word. Change it.',
+    button: {
+      label: `Write “${word}”`,
+      press: (on) => on.perform({ type: 'send', command: putLunch(word) }),
+    },
+  };
+}
+
+function crashLeader(view: DemoView): Suggestion | null {
+  const leader = leaderInReach(view);
+  const isRotating = leadershipOf(protocolNamed(view.header.protocol)) === 'rotating';
+  // Where the lead goes round, every replica soon has its turn.
+  const victim = leader ?? (isRotating ? ownSeatOf(view) : undefined);
+  if (!victim) {
+    const isGuestLeading = view.seats.some((seat) => isLeading(seat) && !seat.isInReach);
+    return isGuestLeading ? null : { text: 'Watch the replicas choose a leader.' };
+  }
+  return {
+    text: 'Can the others go on without their leader?',
+    button: { label: 'Crash the leader', press: actOn(victim, { type: 'crash' }) },
+  };
+}
+
+function partition({ seats, header }: DemoView): Suggestion {
+  return {
+    text: 'What if the network breaks in two?',
+    button: {
+      label: 'Split the network',
+      press: (on) => on.partition(suggestedPartition(seats, header.quorum)),
+    },
+  };
+}
+
+function lie(view: DemoView): Suggestion | null {
+  const isStable = leadershipOf(protocolNamed(view.header.protocol)) === 'stable';
+  const leader = isStable ? leaderInReach(view) : undefined;
+  const liar = leader ?? ownSeatOf(view);
+  if (!liar) return null;
+  return {
+    text: `What if ${leader ? 'the leader' : 'a replica'} tells two different words?`,
+    button: { label: 'Make it lie…', press: (on) => on.openLies(liar.id) },
+  };
+}
+
+const addPhone: Suggestion = {
+  text: 'A phone can be a replica too, and lie to this screen.',
+  button: { label: 'Add a phone', press: (on) => on.openInvitation() },
+};
+
+// Between the experiments
+
+/** Waits for the result of a lie, and then leads to the other result. */
+function afterLie(view: DemoView, { expectsLie }: DemoProgress): Suggestion | null {
+  const result = lieResultIn(view);
+  if (result === null) {
+    const isLying = view.seats.some(({ liar }) => liar === 'declared');
+    const watchLie = { text: 'Watch what the lie does to the copies.' };
+    return isLying || expectsLie ? (repair(view) ?? watchLie) : null;
+  }
+  const [text, protocol] =
+    result === 'fork'
+      ? (['One liar broke Raft. PBFT signs its messages.', 'pbft'] as const)
+      : (['The lie failed here. Raft trusts its replicas.', 'raft'] as const);
+  const label = `Try it under ${protocolNamed(protocol).title}`;
+  return { text, button: { label, press: (on) => on.repeatLieUnder(protocol) }, repeatsLie: true };
+}
+
+function repair(view: DemoView): Suggestion | null {
+  if (harmIn(view)) {
+    return {
+      text: 'These copies will not agree again.',
+      button: { label: 'Start again', press: (on) => on.changeCluster({ state: 'empty' }) },
+    };
+  }
+  if (view.header.partition) {
+    return {
+      text: 'Only a side with a quorum gets new words.',
+      button: { label: 'Join the sides', press: (on) => on.partition(null) },
+    };
+  }
+  const repairs = view.seats.map((seat) => seat.isInReach && repairOf(seat));
+  return repairs.find((suggestion) => suggestion) || null;
+}
+
+function repairOf(seat: SeatView): Suggestion | null {
+  const offer = (verb: string, action: FaultAction): Suggestion => ({
+    text: `Watch the others. Then bring ${seat.name} back.`,
+    button: { label: `${verb} ${seat.name}`, press: actOn(seat, action) },
+  });
+  if (seat.condition === 'crashed') return offer('Restart', { type: 'restart' });
+  if (seat.condition === 'paused') return offer('Wake', { type: 'wake' });
+  return hasReplicaSettings(seat) ? offer('Heal', { type: 'healMine' }) : null;
+}
+
+/** Keeps the next experiment back while a write plays, or while it would be a second fault. */
+function watching({ slowWrite, seats }: DemoView): Suggestion | null {
+  if (slowWrite) return { text: 'Watch the word reach every copy.' };
+  const missing = seats.find((seat) => !isSeatAlive(seat));
+  return missing ? { text: `The next step waits for ${missing.name}.` } : null;
+}

@@ -1,0 +1,121 @@
+/** A demo suggests the next thing to try. A visitor who only follows it sees a fork and a conviction. */
+import { describe, expect, test } from 'vitest';
+import type { RoomProtocolName } from '#protocols/registry.ts';
+import { putLunch } from '#runtime/controls/sample-commands.ts';
+import { isForked, isLeading } from '#ui/cluster/model/seat-view.ts';
+import { present } from '../../setup/present.ts';
+import { pressRun, type TabFate } from '../demo.ts';
+import type { Person } from '../person.ts';
+import { SimulatedRoom } from '../simulated-room.ts';
+import { followSuggestion } from '../suggestions.ts';
+import { performAction } from './helpers/actions.ts';
+import { viewOf } from './helpers/screen.ts';
+import { expectOnScreens, inRoom, screenWaitMsMax, waitFor } from './helpers/story.ts';
+
+const labelOn = ({ view }: Person) => view?.suggestion?.button?.label;
+
+/** Plays a demo from its first commit. The visitor has landed in the last tab that opened. */
+function inDemo(
+  protocol: RoomProtocolName,
+  fates: readonly TabFate[],
+  story: (room: SimulatedRoom, visitor: Person) => Promise<void>,
+  seed = 1,
+): Promise<void> {
+  return SimulatedRoom.play(seed, async (room) => {
+    await pressRun(room, protocol, fates);
+    const visitor = present(room.people.at(-1));
+    await waitFor(room, screenWaitMsMax, () => visitor.view?.store.total);
+    for (const { tab } of room.people) tab.setHidden(tab !== visitor.tab);
+    await story(room, visitor);
+  });
+}
+
+/** Follows the suggestions until that of the phone, and returns the buttons without the names in them. */
+async function followAll(room: SimulatedRoom, visitor: Person, readingMs: number) {
+  const labels: string[] = [];
+  while (labels.length < 20) {
+    const label = await waitFor(room, 2 * screenWaitMsMax, () => labelOn(visitor));
+    if (label === 'Add a phone') break;
+    labels.push(label.replace(/^(Restart|Write) .*/, '$1'));
+    followSuggestion(visitor);
+    await waitFor(room, screenWaitMsMax, () => labelOn(visitor) !== label);
+    await room.pass(readingMs);
+  }
+  return labels;
+}
+
+const faults = ['Write', 'Crash the leader', 'Restart', 'Split the network', 'Join the sides'];
+const toPbft = [...faults, 'Make it lie…', 'Try it under PBFT'];
+const toRaft = [...faults, 'Make it lie…', 'Try it under Raft', 'Start again'];
+
+describe.each([
+  ['raft', 2, toPbft],
+  ['pbft', 3, toRaft],
+  ['hotstuff', 3, toRaft],
+] as const)('under %s', (protocol, others, path) => {
+  const fatesWith = (opened: number) =>
+    Array.from({ length: others }, (_, i): TabFate => (i < opened ? 'opens' : 'blocked'));
+
+  test.each([
+    { opened: 0, readingMs: 0 },
+    { opened: 1, readingMs: 0 },
+    { opened: 1, readingMs: 4_000 },
+    { opened: others, readingMs: 1_000 },
+  ])(
+    'the suggestions lead to both results of a lie, with $opened more tabs and $readingMs ms for each',
+    ({ opened, readingMs }) =>
+      inDemo(protocol, fatesWith(opened), async (room, visitor) => {
+        expect(await followAll(room, visitor, readingMs)).toEqual(path);
+        const { convictions, seats } = viewOf(visitor);
+        expect(convictions.length > 0).toBe(protocol === 'raft');
+        expect(seats.some(isForked)).toBe(false);
+      }),
+  );
+});
+
+test('what the visitor has done with other buttons is not suggested, in any tab and after a reload', () =>
+  inDemo('raft', ['opens', 'blocked'], async (room, ben) => {
+    const ana = present(room.people[0]);
+    performAction(ben, { type: 'send', command: putLunch('gnocchi') });
+    await expectOnScreens(room, [ben], labelOn, 'Crash the leader');
+    ana.tab.setHidden(false);
+    ben.tab.reload();
+    await expectOnScreens(room, [ana, ben], labelOn, 'Crash the leader');
+  }));
+
+test('a crashed follower is restarted first, and does not count as the leader', () =>
+  inDemo('raft', ['opens', 'opens'], async (room, visitor) => {
+    followSuggestion(visitor);
+    await expectOnScreens(room, [visitor], labelOn, 'Crash the leader');
+    const { name } = present(viewOf(visitor).seats.find((seat) => !isLeading(seat)));
+    performAction(present(room.people.find((one) => one.name === name)), { type: 'crash' });
+    await expectOnScreens(room, [visitor], labelOn, `Restart ${name}`);
+    followSuggestion(visitor);
+    await expectOnScreens(room, [visitor], labelOn, 'Crash the leader');
+  }));
+
+test('no fault is suggested while a tab is closed', () =>
+  inDemo('raft', ['opens', 'opens'], async (room, visitor) => {
+    present(room.people[1]).tab.close();
+    const suggestionOn = ({ view }: Person) => [view?.suggestion?.text, view?.suggestion?.button];
+    await expectOnScreens(room, [visitor], suggestionOn, [
+      'The next step waits for Ben.',
+      undefined,
+    ]);
+  }));
+
+test('the line stays closed in all tabs, until one shows it again', () =>
+  inDemo('raft', ['opens', 'blocked'], async (room, ben) => {
+    const ana = present(room.people[0]);
+    const isClosedOn = ({ view }: Person) => view?.suggestion?.isClosed;
+    present(ben.screen).setSuggestionsClosed(true);
+    ana.tab.setHidden(false);
+    await expectOnScreens(room, room.people, isClosedOn, true);
+    present(ana.screen).setSuggestionsClosed(false);
+    await expectOnScreens(room, room.people, isClosedOn, false);
+  }));
+
+test('a room that a facilitator leads suggests nothing', () =>
+  inRoom(async (room) => {
+    await expectOnScreens(room, room.people, ({ view }) => view?.suggestion, null);
+  }));

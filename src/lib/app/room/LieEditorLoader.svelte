@@ -1,17 +1,17 @@
 <script lang="ts">
   import { isBuiltIn } from '#protocols/registry.ts';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
-  import type { RoomActions, RoomView } from '#ui/screens/room/room-view.ts';
+  import { behaveAtDock, type RoomActions, type RoomView } from '#ui/screens/room/room-view.ts';
 
-  /** Loads the editor for a lie of this tab's replica. */
+  /** Loads the editor for a lie of the replica that has the dock. */
   interface Props {
     readonly view: RoomView;
-    readonly actions: Pick<RoomActions, 'perform'>;
+    readonly actions: Pick<RoomActions, 'perform' | 'performAt'>;
     readonly onClose: () => void;
   }
   const { view, actions, onClose }: Props = $props();
   const { epoch, protocol, switches } = $derived(view.header);
-  const liar = $derived(view.forensics?.liar);
+  const liar = $derived((view.docked?.view ?? view).forensics?.liar);
 </script>
 
 {#await import('#features/own-code/ui/own-lie/LieSheet.svelte')}
@@ -23,7 +23,7 @@
         {protocol}
         {switches}
         {liar}
-        onBehave={(behaviours) => actions.perform({ type: 'behave', behaviours })}
+        onBehave={(behaviours) => behaveAtDock(view, actions, behaviours)}
         {onClose}
       />
     {:else}

@@ -77,7 +77,11 @@
   $effect(() => {
     if (turn === undefined) return;
     screens.wantsControls = false;
-    untrack(() => (screens.choose(0), screen.timeTravel.live()));
+    untrack(() => {
+      screens.choose(0);
+      screens.current?.reach.giveDock(null);
+      screen.timeTravel.live();
+    });
   });
 
   const isFacilitator = $derived(view?.header.facilitator ?? false);
@@ -133,6 +137,8 @@
     ...screen.facilitatorActions,
     ...move,
     perform: (action) => screen.session.controls.perform(action),
+    giveDock: (seat) => screen.giveDock(seat),
+    performAt: (seat, action) => screen.reach.performAt(seat, action),
     stepByHand: (step) => takeManualStep(screen.session, step),
     startLinearizabilityCheck: (local) => screen.startLinearizabilityCheck(local),
     setInspecting: screen.setInspecting.bind(screen),

@@ -27,7 +27,7 @@
     readonly view: RoomView;
     readonly actions: RoomActions;
     readonly backTo: BackButtonTarget | null;
-    /** Whether a watcher's link opened this page. If so, the bots' screens are not offered. */
+    /** Whether a watcher's link opened this page. If so, it offers no control of the bots. */
     readonly watching: boolean;
     /** The buttons that start activities. */
     readonly startButtons: Snippet;
@@ -54,7 +54,7 @@
   });
 </script>
 
-<Room {view} {actions} {back} {files} isPlain={backTo?.type === 'lesson'}>
+<Room {view} {actions} {back} {files} mayDock={!watching} isPlain={backTo?.type === 'lesson'}>
   {#snippet fileEditor(onClose)}
     <FileSheetLoader
       files={session.files}
@@ -128,13 +128,7 @@
     {/if}
   {/snippet}
   {#snippet seatActions(seat: SeatView)}
-    {@const index = screens.all.findIndex(({ session }) => session.id === seat.id)}
     {@const openInTab = openInTabButtonOf(app, view, seat)}
-    {#if index >= 0 && !seat.mine && !watching}
-      <button type="button" onclick={() => screens.choose(index)}>
-        <Icon name="hand" /><Text value="Control {seat.name}" />
-      </button>
-    {/if}
     {#if openInTab}
       <button type="button" onclick={openInTab.onPress}>
         <Icon name="open" /><Text value={openInTab.label} />

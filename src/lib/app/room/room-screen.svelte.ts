@@ -7,6 +7,8 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import { replicaPanelViewInRoom } from '#ui/panels/controls/replica-buttons.ts';
+import { dockedReplicaOf, type ReplicaCard } from '#ui/panels/controls/docked-replica.ts';
+import { ReplicaReach } from '#app/tabs/replica-reach.ts';
 import { epochLossOf } from '#runtime/room/config/concurrent-epochs.ts';
 import { hasGenesis } from '#runtime/room/config/next-epoch.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
@@ -53,6 +55,7 @@ import { partitionCannotEndText } from '#ui/panels/controls/fault-forecast.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import { withFacilitatorName, hallInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
 import { RedrawScheduler } from '#ui/base/kit/redraw-scheduler.ts';
+import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
 import { roomSplitViewOf } from '#ui/screens/groups/room-split-view.ts';
 import { storeViewOf } from '#ui/cluster/model/store-view.ts';
@@ -77,6 +80,14 @@ import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 /** An idle screen takes a snapshot only this often, in ms, to save battery. */
 const idleMs = 2_000;
 
+/** What a screen knows of its tab. */
+interface ScreenTab {
+  /** Whether the tab's main room is a demo of this browser. */
+  readonly isDemo: () => boolean;
+  /** The screens of the tab's person and bots. */
+  readonly screens: () => readonly RoomScreen[];
+}
+
 export class RoomScreen {
   /** The view model that components draw. It is replaced as a whole at each update. */
   view = $state.raw<RoomView | null>(null);
@@ -100,6 +111,7 @@ export class RoomScreen {
   readonly session: ScreenSession;
   /** The facilitator's buttons. */
   readonly facilitatorActions: FacilitatorActions;
+  readonly reach: ReplicaReach;
   readonly lessons: RoomLessons;
   readonly activities: ActivityControllers;
   readonly applications: RoomApplications;
@@ -129,9 +141,9 @@ export class RoomScreen {
   #isInspecting = false;
   readonly #redraw: RedrawScheduler;
 
-  constructor(handle: JoinedRoom, inviteHash: string, isDemo: () => boolean) {
+  constructor(handle: JoinedRoom, inviteHash: string, { isDemo, screens }: ScreenTab) {
     this.#handle = handle;
-    this.#isDemo = isDemo;
+    this.#isDemo = () => isDemo() && !handle.group;
     this.session = handle.session;
     this.#platform = handle.session.platform;
     this.#inviteHash = inviteHash;
@@ -170,6 +182,13 @@ export class RoomScreen {
       () => !this.#isIdle(this.#picture()),
       idleMs,
     );
+    this.reach = new ReplicaReach({
+      session: this.session,
+      isDemo: this.#isDemo,
+      inTab: () => screens().map(({ reach }) => reach),
+      ownCard: () => this.#card(),
+      redraw: this.#redraw,
+    });
     this.activities = openActivityControllers(handle);
     this.applications = new RoomApplications(this.session, this.activities.printer);
     this.lessons = new RoomLessons(workshopRoomOf(handle), this);
@@ -188,6 +207,7 @@ export class RoomScreen {
   close(): void {
     for (const stop of this.#stop) stop();
     this.#redraw.close();
+    this.reach.close();
     this.#slowWrite.end();
     this.timeTravel.close();
     this.lessons.close();
@@ -207,6 +227,12 @@ export class RoomScreen {
   setInspecting(isInspecting: boolean): void {
     this.#isInspecting = isInspecting;
     this.#redraw.soon();
+  }
+
+  /** Gives the dock to a replica in reach, or with `null` to this member's own. The next press must find it there. */
+  giveDock(seat: MemberId | null): void {
+    this.reach.giveDock(seat);
+    this.#redraw.now();
   }
 
   /** Ends the picture of a lie. */
@@ -392,6 +418,7 @@ export class RoomScreen {
       `synod-proposals/${this.session.id}/${genesis.epoch}`,
     );
     this.#measurements.begin(setting);
+    this.reach.begin(run);
     this.#eventLogger.newEpoch(genesis);
   }
 
@@ -446,7 +473,8 @@ export class RoomScreen {
     session.traceReceiver.want(this.#showsAllSteps || this.#isInspecting ? 'full' : 'brief');
     this.#advance(now);
     const seatTrackers = this.#seatTrackers;
-    const seats = liveSeatViewsOf(session, seatTrackers, now, this.#cluster?.forks.found);
+    const seats = this.#seats(now);
+    const docked = seats.find(({ id }) => id === this.reach.docked);
     const { facilitator, group, bots } = this.#handle;
     // The first member of a group signs the group's epochs, but does not get a facilitator's controls.
     const mayOrder = facilitator.isOpen && !group;
@@ -465,9 +493,9 @@ export class RoomScreen {
       ...known,
       inviteUrl,
       tabUrl: this.#inviteHash,
-      isDemo: this.#isDemo() && !group,
+      isDemo: this.#isDemo(),
     };
-    const { forensics = null, lie = null } = this.#lies?.at(now, seats) ?? {};
+    const { forensics = null, lie = null } = this.#lies?.at(now, seats, this.reach) ?? {};
     const liar = forensics?.liar ?? null;
     const view = {
       header,
@@ -485,6 +513,7 @@ export class RoomScreen {
         seats,
         liar,
       }),
+      docked: docked ? dockedReplicaOf(docked, this.reach.card) : null,
       leadership: leaderActionsInRoom(this.#handle, seats),
       requestStatus: this.#cluster?.requestStatus.text ?? '',
       faults: seatTrackers.of(session.id).faults,
@@ -506,6 +535,27 @@ export class RoomScreen {
     };
     this.#history.keep(view, now, seatTrackers.sent);
     return { ...view, slowWrite: this.#slowWrite.update(view, now) };
+  }
+
+  #seats(now: number): readonly SeatView[] {
+    const fork = this.#cluster?.forks.found;
+    const seats = liveSeatViewsOf(this.session, this.#seatTrackers, now, fork);
+    return seats.map((seat) => ({ ...seat, isInReach: this.reach.has(seat.id) }));
+  }
+
+  /** The card of this member's replica, for the dock of another screen; `null` without a seat. */
+  #card(): ReplicaCard | null {
+    const { session } = this;
+    const { header, seats, faults, forensics } = this.#picture();
+    const context = {
+      header,
+      seats,
+      liar: forensics?.liar ?? null,
+      name: memberNameTag(session.id),
+    };
+    const replica = replicaPanelViewInRoom(session, this.#seatTrackers.of(session.id), context);
+    const toldLies = this.#lies?.told ?? [];
+    return replica && forensics && { seats, faults, replica, forensics, toldLies };
   }
 
   get #cluster(): ClusterTracker | undefined {

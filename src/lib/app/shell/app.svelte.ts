@@ -501,8 +501,8 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     const link = this.#currentRoom;
     if (!code || !link) return;
     const inviteHash = roomHash(link, this.rendezvous.place);
-    const isDemo = () => this.tabs.isDemo(link.code);
-    this.screens.sync(this.#rooms, (handle) => new code.RoomScreen(handle, inviteHash, isDemo));
+    const tab = { isDemo: () => this.tabs.isDemo(link.code), screens: () => this.screens.all };
+    this.screens.sync(this.#rooms, (handle) => new code.RoomScreen(handle, inviteHash, tab));
   }
 
   #onMember(handle: JoinedRoom): void {

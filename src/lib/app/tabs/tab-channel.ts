@@ -33,20 +33,32 @@ const messageSchema = v.variant('type', [
 ]);
 export type OwnTabMessage = v.InferOutput<typeof messageSchema>;
 
-export interface OwnTabChannel {
-  send(message: OwnTabMessage): void;
+export interface CheckedChannel<Message> {
+  send(message: Message): void;
   close(): void;
 }
+export type OwnTabChannel = CheckedChannel<OwnTabMessage>;
 
-/** Opens the channel between this browser's tabs. If the browser refuses, nothing is sent or received. */
-export function openOwnTabChannel(
+export const openOwnTabChannel = (
   platform: PagePlatform,
   receive: (message: OwnTabMessage) => void,
-): OwnTabChannel {
-  let channel = platform.openChannel('synod-tabs');
+): OwnTabChannel => openCheckedChannel(platform, 'synod-tabs', messageSchema, receive);
+
+/**
+ * Opens a channel between this browser's tabs, which drops each message that does not fit `schema`. If the browser
+ * refuses the channel, nothing is sent or received.
+ */
+export function openCheckedChannel<Message>(
+  platform: PagePlatform,
+  name: string,
+  schema: v.GenericSchema<unknown, Message>,
+  receive: (message: Message) => void,
+): CheckedChannel<Message> {
+  let channel = platform.openChannel(name);
   if (channel) {
     channel.onmessage = ({ data }: MessageEvent<unknown>) => {
-      if (v.is(messageSchema, data)) receive(data);
+      const checked = v.safeParse(schema, data);
+      if (checked.success) receive(checked.output);
     };
   }
   return {

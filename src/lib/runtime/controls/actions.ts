@@ -4,14 +4,14 @@
  * types, so a new action does not compile until both have it.
  */
 import * as v from 'valibot';
-import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import { behaviourSchema, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { Command, StoreCommand } from '#protocols/shared/contract/service/commands.ts';
 import { clockSchema, accurateClock } from '#protocols/shared/contract/device-clock.ts';
 import { diskFaultSchema } from '#protocols/shared/contract/disk-fault.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { linkFaultSchema, type LinkFaultChange } from './link-fault.ts';
+import { linkFaultChangeSchema, linkFaultSchema, type LinkFaultChange } from './link-fault.ts';
 
 /** An action without parameters. A lesson names it by its type: `{ control: 'crash' }`. */
 export type SimpleReplicaAction =
@@ -44,9 +44,12 @@ export type ReplicaAction =
   /** Sends a command through the replica's own client. */
   | { readonly type: 'send'; readonly command: ClientCommand };
 
-export interface ReplicaControls {
+/** An action that begins or ends a fault or a lie. The dock's replica card has no others. */
+export type FaultAction = Exclude<ReplicaAction, { type: 'operate' | 'send' }>;
+
+export interface ReplicaControls<Action = ReplicaAction> {
   /** Performs `action`. It is ignored if it does not apply, such as `wake` for a replica that is not paused. */
-  perform(action: ReplicaAction): void;
+  perform(action: Action): void;
 }
 
 /** A key-value command that a person may send, with a read mode for `get`. It excludes the room's own orders. */
@@ -70,6 +73,40 @@ export const deviceSettingsSchema = v.strictObject({
   disk: diskFaultSchema,
 });
 export type DeviceSettings = Readonly<v.InferOutput<typeof deviceSettingsSchema>>;
+
+/** The most lies that one action sets. No menu has that many. */
+const behavioursMax = 64;
+
+const simpleActionTypes = {
+  crash: 'crash',
+  restart: 'restart',
+  restartWiped: 'restartWiped',
+  pause: 'pause',
+  wake: 'wake',
+  cutAll: 'cutAll',
+  healLinks: 'healLinks',
+  healMine: 'healMine',
+} as const satisfies { [Type in SimpleReplicaAction['type']]: Type };
+
+/** Checks a {@link FaultAction} that another tab of this browser asks for. */
+export const faultActionSchema = v.variant('type', [
+  v.strictObject({ type: v.enum(simpleActionTypes) }),
+  v.strictObject({
+    type: v.literal('setLink'),
+    fault: linkFaultChangeSchema,
+  }),
+  v.strictObject({
+    type: v.literal('setDevice'),
+    device: v.strictObject({
+      clock: v.exactOptional(clockSchema),
+      disk: v.exactOptional(diskFaultSchema),
+    }),
+  }),
+  v.strictObject({
+    type: v.literal('behave'),
+    behaviours: v.pipe(v.array(behaviourSchema), v.maxLength(behavioursMax), v.readonly()),
+  }),
+]);
 
 /** A device without faults. */
 export const faultlessDevice: DeviceSettings = { clock: accurateClock, disk: null };

@@ -28,6 +28,16 @@ export function noLinkFault(peer: MemberId): LinkFault {
 /** A partial update of the faults of the link to `peer`. */
 export type LinkFaultChange = Pick<LinkFault, 'peer'> & Partial<LinkFault>;
 
+export const linkFaultChangeSchema = v.strictObject({
+  peer: replicaIdSchema,
+  cut: v.exactOptional(linkFaultSchema.entries.cut),
+  delayMs: v.exactOptional(integerSchema),
+  jitterMs: v.exactOptional(integerSchema),
+  loss: v.exactOptional(integerSchema),
+  duplicate: v.exactOptional(integerSchema),
+  reorder: v.exactOptional(integerSchema),
+} satisfies Record<keyof LinkFault, v.GenericSchema>);
+
 /** Returns the faults of one link after `change`. `faults` lists the current faults of all faulty links. */
 export function linkFaultAfter(faults: readonly LinkFault[], change: LinkFaultChange): LinkFault {
   const before = faults.find(({ peer }) => peer === change.peer) ?? noLinkFault(change.peer);

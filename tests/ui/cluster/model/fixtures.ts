@@ -31,6 +31,7 @@ export function seatFixture(n: number, over: Partial<SeatView> = {}): SeatView {
     name: ['Ana', 'Ben', 'Cleo', 'Dan'][n] ?? `Seat ${n}`,
     index: n,
     membership: 'voter',
+    isInReach: false,
     mine: false,
     confirmationsNeeded: 1,
     bot: '',

@@ -55,13 +55,13 @@ export class RedrawScheduler {
     const stopDrawing = repeatOnClock(page.clock, everyMs, () => {
       const now = this.#clock.now();
       const isIdle = now - this.#changedAt > idle.afterMs && now % idle.everyMs >= everyMs;
-      if (this.#isVisible && !isIdle) this.#schedule();
+      if (this.isVisible && !isIdle) this.#schedule();
       else if (recordHistory()) this.soon();
     });
     this.#stops = [stopDrawing, page.onTabEvent(({ type }) => type === 'visible' && this.soon())];
   }
 
-  get #isVisible(): boolean {
+  get isVisible(): boolean {
     return this.#isShown && !this.#page.isHidden();
   }
 
@@ -72,7 +72,7 @@ export class RedrawScheduler {
   };
 
   #schedule(): void {
-    if (this.#due !== null || !this.#isVisible) return;
+    if (this.#due !== null || !this.isVisible) return;
     const now = this.#clock.now();
     const earliest = Math.max(now, this.#drawnAt + Math.min(pauseMsMax, costFactor * this.#cost));
     this.#dueAt = earliest + msUntilNextRedraw(earliest);

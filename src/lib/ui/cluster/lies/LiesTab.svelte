@@ -3,7 +3,7 @@
   import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { ForkView } from '#ui/cluster/model/events/evidence-views.ts';
-  import { isLeading } from '#ui/cluster/model/seat-view.ts';
+  import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
   import FaultBudget from '#ui/cluster/stage/FaultBudget.svelte';
   import ForkNote from '#ui/cluster/stage/ForkNote.svelte';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
@@ -21,12 +21,14 @@
     readonly fork: ForkView | null;
     /** The tolerated and the declared faults. Absent in a saved run. */
     readonly budget?: FaultBudgetView | null | undefined;
-    /** The lies of this tab's replica. Absent for a watcher, and in a saved run. */
+    /** The replica that has the dock, if that is not the person's own. */
+    readonly docked?: SeatView | undefined;
+    /** The lies of the replica that has the dock. Absent for a watcher, and in a saved run. */
     readonly liar?: LiarView | null | undefined;
-    /** Sets the lies of this tab's replica. Absent while the user views the room's past. */
+    /** Sets the lies of that replica. Absent while the user views the room's past. */
     readonly onBehave?: ((behaviours: readonly Behaviour[]) => void) | undefined;
   }
-  const { picture, fork, budget, liar, onBehave }: Props = $props();
+  const { picture, fork, budget, docked, liar, onBehave }: Props = $props();
   const { header, seats, convictions, isForked } = $derived(picture);
   const { title, accountability } = $derived(protocolNamed(header.protocol));
   const hasLied = $derived(
@@ -63,7 +65,11 @@
       <p class="soft">
         <Text value={noProof} />
         {#if liar?.refusedBecause === null && !hasLied}
-          <Text value="Press “Lie…” under “My replica”, and see what one liar can do." />
+          <Text
+            value="Press “Lie…” under “{docked
+              ? `${docked.name}’s`
+              : 'My'} replica”, and see what one liar can do."
+          />
         {/if}
       </p>
     {/if}
@@ -76,11 +82,13 @@
   {/if}
   {#if liar && hasLied}
     <div class="ruled-off stack">
-      <h2>My lies</h2>
+      <h2><Text value={docked ? `My lies as ${docked.name}` : 'My lies'} /></h2>
       <MyLies
         protocol={header.protocol}
         {liar}
-        isLeader={seats.some((seat) => seat.mine && isLeading(seat))}
+        isLeader={seats.some(
+          (seat) => (docked ? seat.id === docked.id : seat.mine) && isLeading(seat),
+        )}
         {onBehave}
       />
     </div>

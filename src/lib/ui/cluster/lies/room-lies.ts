@@ -1,5 +1,6 @@
 /** Builds a live room's view of lies and evidence for one epoch. Its texts are tagged for the untrusted-text filter. */
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { lieReportSchema, type NumberedLie } from '#runtime/tab/worker-messages.ts';
@@ -13,6 +14,7 @@ import {
   type DrawnLie,
   drawnLieOf,
   emptyLieSchedule,
+  type KnownLie,
   nextLieSchedule,
   reportedLie,
 } from './drawn-lie.ts';
@@ -20,6 +22,15 @@ import { forensicsOf, type ForensicsView } from './forensics.ts';
 import { loadLieDescriptions } from './lie-and-bug-menus.ts';
 import type { LieDescription } from './lie-text.ts';
 import { FirstLies, toldLiesOf, unreachedFrom, withoutAbsentReceivers } from './told-lies.ts';
+
+/** The replica that has the dock in place of this screen's own, and the lies that its tab has reported. */
+interface DockedLiar {
+  readonly docked: MemberId | null;
+  readonly card: {
+    readonly toldLies: readonly NumberedLie[];
+    readonly forensics: ForensicsView;
+  } | null;
+}
 
 export class RoomLies {
   readonly #session: ScreenSession;
@@ -66,14 +77,24 @@ export class RoomLies {
     this.#presses++;
   }
 
-  at(now: number, seats: readonly SeatView[]): { forensics: ForensicsView; lie: DrawnLie | null } {
+  /** The first report of each active lie that has been told, without tags. */
+  get told(): readonly NumberedLie[] {
+    return this.#firstLies.reports;
+  }
+
+  at(
+    now: number,
+    seats: readonly SeatView[],
+    dock: DockedLiar,
+  ): { forensics: ForensicsView; lie: DrawnLie | null } {
     const { id, isSecret, forensics: known } = this.#session;
     if (known.isLying && !this.#menu) this.#loadMenu(this.#run.genesis.protocol);
     const forensics = this.#forensics(seats);
     // While lies are secret, draw none: a neighbour could see the screen. The drawing waits for the reveal.
     if (isSecret) return { forensics, lie: null };
     const { convictions } = forensics;
-    const told = this.#firstLies.reports.map((lie) => reportedLie(id, this.#tagged(lie)));
+    const own = this.told.map((lie) => reportedLie(id, this.#tagged(lie)));
+    const told = [...own, ...this.#reportedBy(dock)];
     this.#schedule = nextLieSchedule(this.#schedule, [...convictions.map(convictedLie), ...told], {
       now,
       protocol: protocolNamed(this.#run.genesis.protocol),
@@ -83,8 +104,24 @@ export class RoomLies {
       })),
       presses: this.#presses,
     });
-    const lie = drawnLieOf(this.#schedule, convictions, now, [id]);
+    const lie = drawnLieOf(this.#schedule, convictions, now, [id, dock.docked ?? id]);
     return { forensics, lie: withoutAbsentReceivers(lie, seats) };
+  }
+
+  /**
+   * The lies of the replica that has the dock. A new declaration ends the picture, so these wait for theirs. Behind a cut
+   * no declaration arrives, and the card alone says when the lie begins and ends.
+   */
+  #reportedBy({ docked, card }: DockedLiar): readonly KnownLie[] {
+    if (!docked || !card) return [];
+    const { forensics, links } = this.#session;
+    const { lie } = this.#schedule.current ?? {};
+    const isDeclared = forensics.declarationOf(docked).behaviours.length > 0;
+    if (!links.cutOf(docked) && !isDeclared) return [];
+    const reported = card.toldLies.map((one) => reportedLie(docked, this.#tagged(one, docked)));
+    const isDrawn = lie?.source === 'report' && lie.liar === docked;
+    if (isDrawn && card.forensics.liar?.lying.length === 0) this.goOn();
+    return reported;
   }
 
   #forensics(seats: readonly SeatView[]): ForensicsView {
@@ -117,8 +154,8 @@ export class RoomLies {
     });
   }
 
-  #tagged(lie: NumberedLie): NumberedLie {
-    return this.#tagger.data(lieReportSchema, lie, this.#session.id);
+  #tagged(lie: NumberedLie, liar = this.#session.id): NumberedLie {
+    return this.#tagger.data(lieReportSchema, lie, liar);
   }
 
   #loadMenu(protocol: RoomProtocolName): void {

@@ -48,6 +48,8 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
   readonly index: number;
   readonly membership: SeatMembership;
   readonly mine: boolean;
+  /** Whether this screen can act on the replica: its own, another of its tab, or in a demo any of its browser. */
+  readonly isInReach: boolean;
   /** Says where a bot runs: `a bot in Leo’s tab`. Empty for a person's seat. */
   readonly bot: string;
   readonly condition: ReplicaCondition;
@@ -92,6 +94,7 @@ export function seatView(known: SeatViewInput, membership: Membership): SeatView
     ...trustedClaimSource,
     ...noReplicaSettings,
     mine: false,
+    isInReach: known.mine ?? false,
     bot: '',
     liar: null,
     hasLied: false,

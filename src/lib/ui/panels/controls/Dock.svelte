@@ -1,5 +1,6 @@
 <script lang="ts">
-  import type { ReplicaControls } from '#runtime/controls/actions.ts';
+  import { flushSync } from 'svelte';
+  import type { FaultAction, ReplicaControls } from '#runtime/controls/actions.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -7,6 +8,7 @@
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
   import Write from './commands/Write.svelte';
   import type { ControlsView } from './controls-view.ts';
+  import type { DockedReplica } from './docked-replica.ts';
   import KeepWritingSwitch from './KeepWritingSwitch.svelte';
   import MyPart from './MyPart.svelte';
   import MyReplica from './MyReplica.svelte';
@@ -22,19 +24,32 @@
     readonly past: StagePicture | null;
     /** The replica's name for the title, if one person controls several replicas. A bot's name is shown by default. */
     readonly owner?: string | undefined;
+    /** Set while another replica than the person's own has the replica card. `onBack` takes it back. */
+    readonly docked?:
+      | (DockedReplica & ReplicaControls<FaultAction> & { readonly onBack: () => void })
+      | null;
     /** Shows the switch *Keep writing*, in a wide window. `view.header.writing` is its state. */
     readonly onKeepWriting?: ((isOn: boolean) => void) | undefined;
     /** A hint shown after “Choose your input”, for protocols without a log. */
     readonly inputHint?: string | undefined;
   }
-  const { view, controls, past, owner, onKeepWriting, inputHint = '' }: Props = $props();
+  const { view, controls, past, owner, docked, onKeepWriting, inputHint = '' }: Props = $props();
   const room = getRoomProtocol();
   const { instances } = $derived(room.screen);
-  const mine = $derived(view.seats.find((seat) => seat.mine));
+  const cardView = $derived({ ...view, ...docked?.view });
+  const seat = $derived(cardView.seats.find(({ mine }) => mine));
+  let card: MyReplica | undefined = $state();
   let write: Write | undefined = $state();
 
   export function focusCommand() {
     write?.focus();
+  }
+
+  /** Opens the sheet of lies for the replica that has the dock, even if it has only just got it. */
+  export function openLies() {
+    // A change of the replica closes the card's popovers, so it must come first.
+    flushSync();
+    card?.openLies();
   }
 </script>
 
@@ -51,15 +66,21 @@
 {/snippet}
 
 <div class="dock">
-  <section class="mine surface" aria-label="My replica">
-    {#if mine && view.replica}
+  <section
+    class="mine surface"
+    class:docked
+    aria-label={docked ? `${docked.seat.name}’s replica` : 'My replica'}
+  >
+    {#if seat && cardView.replica}
       <MyReplica
-        {view}
-        seat={mine}
-        replica={view.replica}
-        {controls}
+        bind:this={card}
+        view={cardView}
+        {seat}
+        replica={cardView.replica}
+        controls={docked ?? controls}
         isClosed={past !== null}
-        owner={owner ?? (mine.bot === '' ? null : mine.name)}
+        owner={owner ?? (docked || seat.bot !== '' ? seat.name : null)}
+        onBack={docked?.onBack}
       />
     {:else}
       <div class="watching row small">
@@ -101,6 +122,10 @@
     flex-direction: column;
     min-width: 0;
     padding: var(--s1) var(--s4) 10px;
+  }
+
+  .docked {
+    border-color: var(--ok);
   }
 
   .watching {

@@ -12,14 +12,27 @@
     readonly line: DockLine;
     /** Whether a screen reader reads the line when it changes. */
     readonly isAnnounced: boolean;
+    /** A button beside the title. Both then get the colour with which the ring marks the replica that has the dock. */
+    readonly afterTitle?: Snippet | undefined;
     readonly afterLine?: Snippet | undefined;
     readonly children: Snippet;
   }
-  const { title, isTitleNeeded = false, line, isAnnounced, afterLine, children }: Props = $props();
+  const {
+    title,
+    isTitleNeeded = false,
+    line,
+    isAnnounced,
+    afterTitle,
+    afterLine,
+    children,
+  }: Props = $props();
 </script>
 
 <div class="head" class:titled={isTitleNeeded}>
-  <h2 class="ellipsis"><Text value={title} /></h2>
+  <div class="title" class:marked={afterTitle}>
+    <h2 class="ellipsis"><Text value={title} /></h2>
+    {@render afterTitle?.()}
+  </div>
   <div class="line">
     <div role="status">
       {#if isAnnounced}<DockLineText {line} />{/if}
@@ -43,9 +56,21 @@
     height: var(--dock-head);
   }
 
-  h2 {
+  .title {
+    display: flex;
     flex: none;
+    align-items: center;
     max-width: 45%;
+  }
+
+  .marked {
+    padding-left: var(--s3);
+    color: var(--surface);
+    background: var(--ok);
+    border-radius: 1em;
+  }
+
+  h2 {
     font-size: var(--t-m);
   }
 
@@ -53,7 +78,7 @@
     flex: none;
   }
 
-  .head :global(button) {
+  .head > :not(.title) :global(button) {
     padding: 0 var(--s2);
     font-size: var(--t-s);
     white-space: nowrap;
@@ -76,7 +101,7 @@
       --line-size: var(--t-xs);
     }
 
-    .head:not(.titled) h2 {
+    .head:not(.titled) .title {
       position: absolute;
       width: 1px;
       clip-path: inset(50%);

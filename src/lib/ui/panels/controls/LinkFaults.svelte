@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import type { ReplicaControls } from '#runtime/controls/actions.ts';
+  import type { FaultAction, ReplicaControls } from '#runtime/controls/actions.ts';
   import {
     noLinkFault,
     type LinkFaultChange,
@@ -17,7 +17,7 @@
   interface Props {
     readonly peers: readonly SeatView[];
     readonly faults: readonly LinkFault[];
-    readonly controls: ReplicaControls;
+    readonly controls: ReplicaControls<FaultAction>;
   }
   const { peers, faults, controls }: Props = $props();
   const onChange = (fault: LinkFaultChange) => controls.perform({ type: 'setLink', fault });

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { ReplicaControls } from '#runtime/controls/actions.ts';
+  import type { FaultAction, ReplicaControls } from '#runtime/controls/actions.ts';
   import type { DeviceFaultPickerProps } from './controls-view.ts';
   import ClockFaultPicker from './device/ClockFaultPicker.svelte';
   import DiskFaultPicker from './device/DiskFaultPicker.svelte';
@@ -12,7 +12,7 @@
   interface Props extends DeviceFaultPickerProps {
     readonly replica: ReplicaPanelView;
     /** Link faults use this in place of `perform`, so that the popover stays open for further changes. */
-    readonly controls: ReplicaControls;
+    readonly controls: ReplicaControls<FaultAction>;
   }
   const { view, seat, replica, controls, perform }: Props = $props();
 

@@ -1,5 +1,6 @@
 <script lang="ts">
-  import type { ReplicaAction, ReplicaControls } from '#runtime/controls/actions.ts';
+  import type { FaultAction, ReplicaControls } from '#runtime/controls/actions.ts';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import LiePicker from '#ui/cluster/lies/LiePicker.svelte';
@@ -18,13 +19,15 @@
     readonly view: ControlsView;
     readonly seat: SeatView;
     readonly replica: ReplicaPanelView;
-    readonly controls: ReplicaControls;
+    readonly controls: ReplicaControls<FaultAction>;
     /** Whether the controls are disabled because the user is viewing the past. */
     readonly isClosed: boolean;
     /** The name in the title; `null`: it is the person's own replica. */
     readonly owner: string | null;
+    /** Gives the dock back to the person's own replica. Set only while another replica has it. */
+    readonly onBack: (() => void) | undefined;
   }
-  const { view, seat, replica, controls, isClosed, owner }: Props = $props();
+  const { view, seat, replica, controls, isClosed, owner, onBack }: Props = $props();
   const openLieEditor = getLieEditorOpener();
 
   let card: HTMLElement;
@@ -49,6 +52,8 @@
     }
     return refusal === null ? replica.line : { main: refusal, tone: 'unknown' };
   });
+  /** The popovers say "you" to whoever has the dock, so their titles name that replica. */
+  const role = $derived(onBack ? ` as ${owner}` : '');
   /** The undo button is hidden while *More faults* is open, because that popover has the same button. */
   const undo = $derived(isClosed || opened === 'More' ? null : replica.undo);
 
@@ -56,6 +61,10 @@
     refused = press.type === 'refuse' ? control : null;
     opened = press.type === 'open' && opened !== control ? control : null;
     if (press.type === 'perform') controls.perform(press.action);
+  }
+
+  export function openLies() {
+    if (!isClosed) opened = 'Lie';
   }
 
   function focusButton(control: ReplicaControl | null) {
@@ -68,7 +77,7 @@
     opened = null;
   }
 
-  function perform(action: ReplicaAction) {
+  function perform(action: FaultAction) {
     close();
     controls.perform(action);
   }
@@ -82,11 +91,28 @@
     if (undo) controls.perform(undo.action);
     focusButton('More');
   }
+
+  function pressBack() {
+    focusButton('More');
+    onBack?.();
+  }
 </script>
 
 {#snippet undoButton()}
   <button class="undo wash-unknown" type="button" onclick={pressUndo}>
     <Text value={undo?.label} />
+  </button>
+{/snippet}
+
+{#snippet backButton()}
+  <button
+    class="back"
+    type="button"
+    title="Back to my replica"
+    aria-label="Back to my replica"
+    onclick={pressBack}
+  >
+    <Icon name="close" size={16} />
   </button>
 {/snippet}
 
@@ -96,6 +122,7 @@
     isTitleNeeded={owner !== null || undo === null}
     {line}
     isAnnounced={line.tone !== 'plain'}
+    afterTitle={onBack && backButton}
     afterLine={undo ? undoButton : undefined}
   >
     {#each replica.buttons as button (button.control)}
@@ -108,11 +135,11 @@
     {/each}
   </DockCard>
   {#if opened === 'More'}
-    <DockPopover title="More faults" isOpen side="left" takesFocus onClose={close}>
+    <DockPopover title="More faults{role}" isOpen side="left" takesFocus onClose={close}>
       <MoreFaults {view} {seat} {replica} {controls} {perform} />
     </DockPopover>
   {:else if opened === 'Lie' && view.forensics?.liar}
-    <DockPopover title="Lie" isOpen side="left" takesFocus sparesRing onClose={close}>
+    <DockPopover title="Lie{role}" isOpen side="left" takesFocus sparesRing onClose={close}>
       <LiePicker
         protocol={view.header.protocol}
         liar={view.forensics.liar}
@@ -127,5 +154,14 @@
 <style>
   .undo {
     border-color: currentColor;
+  }
+
+  button.back {
+    padding: 0;
+    color: inherit;
+    background: none;
+    border: 0;
+    border-radius: inherit;
+    aspect-ratio: 1;
   }
 </style>

@@ -2,7 +2,7 @@
  * The controls of one replica, in a room and in a simulated cluster: its buttons, its links' faults, its client's
  * commands, and the steps by hand. This file says what they show; `#runtime/controls/actions.ts` says what they do.
  */
-import type { ReplicaAction } from '#runtime/controls/actions.ts';
+import type { FaultAction } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
@@ -47,5 +47,5 @@ export interface DeviceFaultPickerProps {
   /** This tab's seat, with its settings. */
   readonly seat: SeatView;
   /** Performs the action, and closes the picker. */
-  readonly perform: (action: ReplicaAction) => void;
+  readonly perform: (action: FaultAction) => void;
 }

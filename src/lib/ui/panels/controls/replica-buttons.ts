@@ -6,8 +6,9 @@
 import { isAccurateClock, accurateClock } from '#protocols/shared/contract/device-clock.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import type { ReplicaSettings, ReplicaAction } from '#runtime/controls/actions.ts';
+import type { ReplicaSettings, FaultAction } from '#runtime/controls/actions.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { LiarView } from '#ui/cluster/lies/forensics.ts';
@@ -16,7 +17,7 @@ import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { SeatView } from '#ui/cluster/model/seat-view.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { IconName } from '#ui/base/kit/graphics/icons.ts';
-import type { DockLine } from './dock-line.ts';
+import { dockLineText, type DockLine } from './dock-line.ts';
 import { outageOf, type OutageRemainder } from './fault-forecast.ts';
 
 /** Identifies a button. The id stays the same when the label flips, as from Crash to Restart. */
@@ -31,7 +32,7 @@ export type ReplicaControl =
   | 'Links';
 
 export type ReplicaButtonAction =
-  | { readonly type: 'perform'; readonly action: ReplicaAction }
+  | { readonly type: 'perform'; readonly action: FaultAction }
   /** Opens the button's popover or picker. */
   | { readonly type: 'open' }
   /** Refuses the press, and shows the sentence `why`. */
@@ -52,7 +53,7 @@ export interface ReplicaPanelView {
   /** The four buttons in the *More faults* popover. */
   readonly moreButtons: readonly ReplicaButtonView[];
   /** A shortcut that ends the first active fault of `moreButtons`; `null` if none is active. */
-  readonly undo: { readonly label: string; readonly action: ReplicaAction } | null;
+  readonly undo: { readonly label: string; readonly action: FaultAction } | null;
   /** The status line: the replica's current fault, or else a forecast of how the cluster would do without it. */
   readonly line: DockLine;
   /** Why this replica's disk cannot be wiped; `null` if it can. */
@@ -60,6 +61,8 @@ export interface ReplicaPanelView {
 }
 
 export interface ReplicaPanelState extends OutageRemainder {
+  /** Set if another replica's screen shows the card. Its sentences then have this name in place of "you". */
+  readonly name?: string | undefined;
   /** How many voters must be alive and connected for the cluster to go on. */
   readonly quorum: number;
   /** The other members of the cluster, with or without a vote. */
@@ -79,7 +82,6 @@ export interface ReplicaPanelState extends OutageRemainder {
 }
 
 export function replicaPanelViewOf(state: ReplicaPanelState): ReplicaPanelView {
-  const more = opener('More', 'More faults', 'more');
   const moreButtons = [pauseButton, clockButton, diskButton, linksButton].map((of) => of(state));
   return {
     buttons: [crashButton(state), cutButton(state), lieButton(state), more],
@@ -89,6 +91,17 @@ export function replicaPanelViewOf(state: ReplicaPanelState): ReplicaPanelView {
     wipeDisabledBecause: state.wipeDisabledBecause,
   };
 }
+
+/** The card of a replica whose state is unknown. Each button refuses a press with the words of `line`. */
+export function refusingPanelView(line: DockLine): ReplicaPanelView {
+  const buttons = [crash, cutOff, lie, more].map((one) => unless(dockLineText(line), one));
+  return { buttons, moreButtons: [], undo: null, line, wipeDisabledBecause: dockLineText(line) };
+}
+
+const you = ({ name }: ReplicaPanelState): string => (name ? bidiIsolate(name) : 'you');
+
+const your = ({ name }: ReplicaPanelState, pronoun = 'your'): string =>
+  name ? `${bidiIsolate(name)}’s` : pronoun;
 
 const isDown = ({ machine }: ReplicaPanelState): boolean =>
   machine.condition === 'crashed' || machine.condition === 'halted';
@@ -103,7 +116,7 @@ function button(
   control: ReplicaControl,
   label: string,
   icon: IconName,
-  action: ReplicaAction,
+  action: FaultAction,
 ): ReplicaButtonView {
   return { control, label, icon, isOpposite: false, press: { type: 'perform', action } };
 }
@@ -122,11 +135,16 @@ function unless(why: string | null, view: ReplicaButtonView): ReplicaButtonView 
   return why === null ? view : { ...view, press: { type: 'refuse', why } };
 }
 
+const crash = button('Crash', 'Crash', 'crash', { type: 'crash' });
+const cutOff = button('Cut', 'Cut off', 'cut', { type: 'cutAll' });
+const lie = opener('Lie', 'Lie…', 'mask');
+const more = opener('More', 'More faults', 'more');
+
 const whyNoLinks = ({ peers }: ReplicaPanelState): string | null =>
   peers.length === 0 ? 'Your replica is alone: it has no link to cut.' : null;
 
 function crashButton(state: ReplicaPanelState): ReplicaButtonView {
-  if (!isDown(state)) return button('Crash', 'Crash', 'crash', { type: 'crash' });
+  if (!isDown(state)) return crash;
   const { machine } = state;
   const why = machine.condition === 'halted' && machine.forGood ? machine.why : null;
   return unless(why, opposite('Crash', 'Restart', 'restart', { type: 'restart' }));
@@ -134,24 +152,26 @@ function crashButton(state: ReplicaPanelState): ReplicaButtonView {
 
 function cutButton(state: ReplicaPanelState): ReplicaButtonView {
   if (isCutOff(state)) return opposite('Cut', 'Reconnect', 'heal', { type: 'healLinks' });
-  return unless(whyNoLinks(state), button('Cut', 'Cut off', 'cut', { type: 'cutAll' }));
+  return unless(whyNoLinks(state), cutOff);
 }
 
-function lieButton({ liar, machine }: ReplicaPanelState): ReplicaButtonView {
+function lieButton(state: ReplicaPanelState): ReplicaButtonView {
+  const { liar, machine } = state;
   if (liar.lying.length > 0) {
     return opposite('Lie', 'Stop lying', 'mask', { type: 'behave', behaviours: [] });
   }
   // Do not refuse while the replica starts: it will be running by the time the user has read the menu.
   const why = machine.condition === 'starting' ? null : liar.refusedBecause;
-  return unless(why, opener('Lie', 'Lie…', 'mask'));
+  return unless(why?.replace(/^Your/, your(state, 'Your')) ?? null, lie);
 }
 
 function pauseButton(state: ReplicaPanelState): ReplicaButtonView {
   const { condition } = state.machine;
   if (condition === 'paused') return opposite('Pause', 'Wake', 'play', { type: 'wake' });
   const pause = button('Pause', 'Pause', 'pause', { type: 'pause' });
-  if (isDown(state)) return unless('Your replica is not running.', pause);
-  if (condition === 'starting') return unless('Your replica is still starting.', pause);
+  const replica = `${your(state, 'Your')} replica`;
+  if (isDown(state)) return unless(`${replica} is not running.`, pause);
+  if (condition === 'starting') return unless(`${replica} is still starting.`, pause);
   return unless(state.frozen ? 'The room is frozen: all clocks stand still already.' : null, pause);
 }
 
@@ -167,7 +187,7 @@ function diskButton({ settings }: ReplicaPanelState): ReplicaButtonView {
 }
 
 const linksButton = (state: ReplicaPanelState): ReplicaButtonView =>
-  unless(whyNoLinks(state), opener('Links', 'My links', 'link'));
+  unless(whyNoLinks(state), opener('Links', state.name ? 'Links…' : 'My links', 'link'));
 
 function undoOf(
   buttons: readonly ReplicaButtonView[],
@@ -178,7 +198,7 @@ function undoOf(
   }
   // A replica that is cut off needs no undo button, because *Reconnect* already heals its links.
   if (state.settings.faults.length === 0 || isCutOff(state)) return null;
-  return { label: 'Heal my links', action: { type: 'healLinks' } };
+  return { label: `Heal ${state.name ? 'its' : 'my'} links`, action: { type: 'healLinks' } };
 }
 
 // The status line
@@ -194,10 +214,15 @@ function stateLineOf(state: ReplicaPanelState): DockLine | null {
   if (machine.condition === 'paused') return awayLine('Paused.', state);
   if (isCutOff(state)) return awayLine('Cut off.', state);
   if (liar.lying.length === 0) return null;
-  if (!liar.isDeclared || liar.doing === '')
-    return { main: 'Your lie has changed nothing yet.', tone: 'fail' };
-  const main = liar.waitsFor === null ? liar.doing : `Your lie waits for ${liar.waitsFor}.`;
-  return { main, tone: 'fail' };
+  return { main: lieStatusOf(state), tone: 'fail' };
+}
+
+function lieStatusOf(state: ReplicaPanelState): string {
+  const { isDeclared, doing, waitsFor } = state.liar;
+  const subject = `${your(state, 'Your')} lie`;
+  if (!isDeclared || doing === '') return `${subject} has changed nothing yet.`;
+  if (waitsFor === null) return state.name ? doing.replace(/^You/, `As ${you(state)}, you`) : doing;
+  return `${subject} waits for ${waitsFor.replace(/^your/, state.name ? 'its' : 'your')}.`;
 }
 
 function memoryOf({ unstoredWrites: lost, terms }: ReplicaPanelState): string {
@@ -208,25 +233,26 @@ function memoryOf({ unstoredWrites: lost, terms }: ReplicaPanelState): string {
 function awayLine(main: string, state: ReplicaPanelState): DockLine {
   const { withSelf, farSide, quorum } = state;
   if (isCutOff(state) && !farSide?.present) {
-    return { main, after: 'You get no news of the others.', tone: 'unknown' };
+    const after = `${state.name ? 'It gets' : 'You get'} no news of the others.`;
+    return { main, after, tone: 'unknown' };
   }
   const voting = withSelf + (isCutOff(state) ? (farSide?.present ?? 0) : 0);
-  const after = `With you back: ${voting} reachable, ${quorum} needed.`;
+  const after = `With ${you(state)} back: ${voting} reachable, ${quorum} needed.`;
   return { main, after, tone: 'unknown' };
 }
 
-function withoutYou(main: string, after = ''): DockLine {
-  return { before: 'Without you,', main, after, tone: 'plain' };
+function without(state: ReplicaPanelState, main: string, after = ''): DockLine {
+  return { before: `Without ${you(state)},`, main, after, tone: 'plain' };
 }
 
-const subjectOf = ({ farSide }: ReplicaPanelState): string =>
-  farSide ? 'your side' : 'the cluster';
+const subjectOf = ({ farSide, name }: ReplicaPanelState): string =>
+  farSide ? `${name ? 'its' : 'your'} side` : 'the cluster';
 
 /** Predicts how the cluster would do without this replica. Only replicas that are known to vote are counted. */
 function forecastOf(state: ReplicaPanelState): DockLine {
   const { others, liars, quorum, canCommit, waitMs, farSide, terms } = state;
   const leaderless: DockLine = {
-    main: 'Without you:',
+    main: `Without ${you(state)}:`,
     after: terms.leaderFailureText(waitMs),
     tone: 'plain',
   };
@@ -234,11 +260,12 @@ function forecastOf(state: ReplicaPanelState): DockLine {
   if (state.lacksCommander) return leaderless;
   const outlook = canCommit ? 'goes on' : 'may go on';
   if (others >= quorum) {
-    if (others - liars < quorum) return withoutYou(`${subjectOf(state)} depends on a liar.`);
+    if (others - liars < quorum) return without(state, `${subjectOf(state)} depends on a liar.`);
     if (canCommit && waitMs > 0 && leaderless.after !== '') return leaderless;
-    return withoutYou(`${subjectOf(state)} ${outlook}.`);
+    return without(state, `${subjectOf(state)} ${outlook}.`);
   }
-  if (farSide && farSide.present >= quorum) return withoutYou(`${farSide.name}’s side ${outlook}.`);
+  if (farSide && farSide.present >= quorum)
+    return without(state, `${farSide.name}’s side ${outlook}.`);
   return shortageLineOf(state);
 }
 
@@ -251,12 +278,12 @@ function shortageLineOf(state: ReplicaPanelState): DockLine {
   const isCertain = (known: number): boolean => !isSynchronous && known + unknown < quorum;
   if (withSelf >= quorum) {
     return isCertain(others)
-      ? withoutYou(`${subjectOf(state)} stops:`, `${others} left, ${quorum} needed.`)
-      : withoutYou('too few answer:', `${others} reachable, ${quorum} needed.`);
+      ? without(state, `${subjectOf(state)} stops:`, `${others} left, ${quorum} needed.`)
+      : without(state, 'too few answer:', `${others} reachable, ${quorum} needed.`);
   }
   const main = isCertain(withSelf) ? `${subjectOf(state)} waits:` : 'too few answer:';
   const after = `${withSelf} reachable, ${quorum} needed.`;
-  return { before: 'Even with you,', main, after, tone: 'plain' };
+  return { before: `Even with ${you(state)},`, main, after, tone: 'plain' };
 }
 
 // Building the panel for a live room
@@ -274,18 +301,20 @@ interface RoomContext {
   readonly header: RoomHeader;
   readonly seats: readonly SeatView[];
   readonly liar: LiarView | null;
+  readonly name?: string;
 }
 
 /** Builds the panel for this tab's replica, whose state `own` tracks; `null` if the tab has no seat. */
 export function replicaPanelViewInRoom(
   session: ScreenSession,
   own: SeatTracker,
-  { header, seats, liar }: RoomContext,
+  { header, seats, liar, name }: RoomContext,
 ): ReplicaPanelView | null {
   const { run, machine, freeze } = session;
   if (!run?.seated || !liar) return null;
   return replicaPanelViewOf({
     ...outageOf(seats, { self: session.id, summary: own.summary }, run.genesis),
+    name,
     quorum: header.quorum,
     peers: seats.filter(({ mine }) => !mine).map(({ id }) => id),
     machine: machine ?? { condition: 'starting' },

@@ -31,8 +31,10 @@
     /** The chosen tab of the inspector. */
     readonly details: Snippet;
     readonly dock?: Snippet;
+    /** The replica that has the dock, if that is not the person's own. */
+    readonly docked?: ReplicaId | undefined;
   }
-  const { picture, inspector, timeBar, bar, details, dock, ...stage }: Props = $props();
+  const { picture, inspector, timeBar, bar, details, dock, docked, ...stage }: Props = $props();
   const upright = new MediaQuery(media['phone-upright']);
   const timeTravel = getTimeTravel();
   const convicted = $derived(picture.seats.filter(({ liar }) => liar === 'convicted').length);
@@ -89,7 +91,7 @@
       <div class="card">
         <StageCard
           {...stage}
-          mine={picture.seats.find(({ mine }) => mine)}
+          mine={picture.seats.find(({ id, mine }) => (docked ? id === docked : mine))}
           corner={upright.current || inspector.isOpen ? undefined : opener}
           isTimeBarOpen={timeTravel().isBarOpen}
           isPast={timeTravel().isOpen && timeTravel().picture !== null}

@@ -29,7 +29,7 @@
 
   /** The stage's card: the headline, the ring, and below them the row with the log and the time bar. */
   interface Props extends StageParts {
-    /** The person's own replica, whose lying disk is drawn beside the ring. */
+    /** The replica that has the dock. Its lying disk is drawn beside the ring. */
     readonly mine: SeatView | undefined;
     /** A button beside the headline. */
     readonly corner: Snippet | undefined;

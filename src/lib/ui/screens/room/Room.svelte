@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { FaultAction } from '#runtime/controls/actions.ts';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import Headline from '#ui/cluster/headline/Headline.svelte';
   import { setLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
@@ -30,6 +31,8 @@
     readonly back: BackButton | null;
     /** Hides terms and roles on the ring during a lesson, as students may not know them yet. *Details* still shows them. */
     readonly isPlain: boolean;
+    /** Whether a press on a replica in reach gives it the dock. */
+    readonly mayDock: boolean;
     /** For facilitators: the button *Lessons*, and more buttons for the menu *Room*. */
     readonly lessons: Snippet;
     readonly menuItems: Snippet;
@@ -52,6 +55,7 @@
     actions,
     back,
     isPlain,
+    mayDock,
     lessons,
     menuItems,
     banner,
@@ -76,6 +80,13 @@
     statusOf: (seat) =>
       wallSeatStatusOf(seat, picture.seats, protocolUiOf(picture.header.protocol)),
   };
+
+  const docked = $derived.by(() => {
+    if (!view.docked) return null;
+    const { id } = view.docked.seat;
+    const perform = (action: FaultAction) => actions.performAt(id, action);
+    return { ...view.docked, perform, onBack: () => actions.giveDock(null) };
+  });
 
   const inspector = new InspectorState();
   const runsOwnFiles = $derived(header.protocol === 'own');
@@ -123,6 +134,7 @@
   bind:this={layout}
   {picture}
   {inspector}
+  docked={docked?.seat.id}
   timeBar={{ header, isCoarse: view.isPastCoarse }}
   steps={pendingSteps ? stepsByHand : undefined}
 >
@@ -159,6 +171,8 @@
       onOpen={(seat) => layout.inspectSeat(seat)}
       onPartition={mayOrder ? actions.partition : undefined}
       onLink={past ? undefined : (fault) => actions.perform({ type: 'setLink', fault })}
+      docked={docked?.seat.id}
+      onDock={mayDock && !past ? actions.giveDock : undefined}
       onCloseLie={past ? undefined : actions.closeLie}
       {seatActions}
       dotValue={slowWrite?.value}
@@ -173,6 +187,7 @@
       bind:this={controls}
       {view}
       controls={actions}
+      {docked}
       {past}
       onKeepWriting={header.facilitator ? actions.keepWriting : undefined}
     />

@@ -17,7 +17,7 @@
   import LogTab from '#ui/panels/inspector/LogTab.svelte';
   import ReplicaTab from '#ui/panels/inspector/ReplicaTab.svelte';
   import StepsTab from '#ui/panels/inspector/StepsTab.svelte';
-  import type { RoomActions, RoomView } from './room-view.ts';
+  import { behaveAtDock, type RoomActions, type RoomView } from './room-view.ts';
 
   /** The chosen tab of a live room's inspector. */
   interface Props {
@@ -57,8 +57,9 @@
     {picture}
     fork={view.forensics?.fork ?? null}
     budget={view.forensics?.budget}
-    liar={view.forensics?.liar}
-    onBehave={past ? undefined : (behaviours) => actions.perform({ type: 'behave', behaviours })}
+    liar={(view.docked?.view ?? view).forensics?.liar}
+    docked={view.docked?.seat}
+    onBehave={past ? undefined : (behaviours) => behaveAtDock(view, actions, behaviours)}
   />
 {:else}
   <ProtocolScope protocol={header.protocol}>

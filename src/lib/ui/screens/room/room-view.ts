@@ -1,9 +1,11 @@
 /** What the screen of a live room shows, and what a person can do on it. Components take both as props. */
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { PendingStepsView } from '#ui/panels/controls/by-hand/pending-steps.ts';
 import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
+import type { DockedReplica } from '#ui/panels/controls/docked-replica.ts';
 import type { ManualStep } from '#runtime/tab/replica/waiting-input.ts';
-import type { ReplicaControls } from '#runtime/controls/actions.ts';
+import type { FaultAction, ReplicaControls } from '#runtime/controls/actions.ts';
 import type { SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
 import type { LinearizabilityView } from '#ui/cluster/measure/room-measurements.ts';
 import type { MessageCountsView } from '#ui/cluster/measure/message-meter.ts';
@@ -26,6 +28,8 @@ import type { SlowWriteView } from './slow-write.ts';
 /** All data of a room's screen, published as a whole. */
 export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleSheetView {
   readonly header: RoomHeader;
+  /** The replica that has the dock; `null` if that is the person's own. */
+  readonly docked: DockedReplica | null;
   readonly events: readonly EventLogLine[];
   /** The person's own write in slow motion; `null` unless one plays. `seats` and `flights` always are the present. */
   readonly slowWrite: SlowWriteView | null;
@@ -46,6 +50,10 @@ export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleS
 }
 
 export interface RoomActions extends FacilitatorActions, RoomMoveActions, ReplicaControls {
+  /** Gives the dock's replica card to `seat`, if that is in reach. `null` gives it back to the person's own replica. */
+  readonly giveDock: (seat: ReplicaId | null) => void;
+  /** Performs `action` at a replica in reach, whichever has the dock. */
+  readonly performAt: (seat: ReplicaId, action: FaultAction) => void;
   /** While the room is played by hand: delivers pending messages, or lets a timer expire. */
   stepByHand(step: ManualStep): void;
   /** Checks whether the clients' history is linearizable. `local`: whether to include local reads. */
@@ -63,4 +71,15 @@ export interface RoomActions extends FacilitatorActions, RoomMoveActions, Replic
   /** Ends the picture of a lie on this screen. */
   readonly closeLie: () => void;
   leave(): void;
+}
+
+/** Sets the lies of the replica that has the dock. */
+export function behaveAtDock(
+  { docked }: RoomView,
+  actions: Pick<RoomActions, 'perform' | 'performAt'>,
+  behaviours: readonly Behaviour[],
+): void {
+  const action = { type: 'behave', behaviours } as const;
+  if (docked) actions.performAt(docked.seat.id, action);
+  else actions.perform(action);
 }

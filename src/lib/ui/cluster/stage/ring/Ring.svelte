@@ -41,6 +41,10 @@
     readonly onPartition?: ((sides: PartitionSides | null) => void) | undefined;
     /** Lets the person cut and restore the links of their own replica: perform `{ type: 'setLink', fault }`. */
     readonly onLink?: ((fault: LinkFaultChange) => void) | undefined;
+    /** The replica that has the dock, if that is not the person's own. */
+    readonly docked?: ReplicaId | undefined;
+    /** Called with a pressed replica if it is in reach, and else with `null`. */
+    readonly onDock?: ((seat: ReplicaId | null) => void) | undefined;
     /** Ends the picture of a lie. Without this callback, the picture has no button. */
     readonly onCloseLie?: (() => void) | undefined;
     /** Extra buttons for the popover of a pressed replica. Pressing one closes the popover and unmounts the snippet. */
@@ -57,6 +61,8 @@
     onOpen,
     onPartition,
     onLink,
+    docked,
+    onDock,
     onCloseLie,
     seatActions,
     dotValue,
@@ -112,6 +118,8 @@
 
   function press(id: ReplicaId, anchor: HTMLElement) {
     pressed = pressed?.id === id ? null : { id, anchor };
+    // The own replica gets the dock back if the pressed one is out of reach, so that no button acts on a third replica.
+    onDock?.(seats.find((seat) => seat.id === id)?.isInReach ? id : null);
   }
 </script>
 
@@ -178,6 +186,7 @@
         {place}
         label={seatSentence(seat, quorum, room.screen)}
         isPressed={seat === pressedSeat}
+        hasDock={id === docked}
         isDragged={seat === draggedSeat}
         onPress={isPressable || isMovable || onLink ? (anchor) => press(id, anchor) : undefined}
         moves={isMovable || id === dragged?.id ? movesOf(id) : undefined}
@@ -205,6 +214,7 @@
           {fonts}
           {name}
           {isMine}
+          hasDock={id === docked}
           words={statusWordsOf(seat, {
             screen: room.screen,
             face: look.face,
@@ -254,6 +264,7 @@
           {sides}
           {quorum}
           anchor={pressed.anchor}
+          hasDock={pressedSeat.id === docked}
           onMove={isMovable ? move : undefined}
           {onLink}
           {onOpen}

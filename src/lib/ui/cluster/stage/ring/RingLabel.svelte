@@ -12,11 +12,12 @@
     readonly fonts: RingLayout['fonts'];
     readonly name: string;
     readonly isMine: boolean;
+    readonly hasDock?: boolean;
     readonly words: readonly StatusWord[];
     /** The height of the replica's crown, in px; 0 if it has none. */
     readonly crownHeight: number;
   }
-  const { box, fonts, name, isMine, words, crownHeight }: Props = $props();
+  const { box, fonts, name, isMine, hasDock = false, words, crownHeight }: Props = $props();
   const shown = $derived(fittingWordsOf(words, box.width / fonts.status, box.statusLines));
 </script>
 
@@ -29,7 +30,7 @@
   style:text-align={box.align}
   style:font-size="{fonts.name}px"
 >
-  <NameTag text={name} {isMine} />
+  <NameTag text={name} {isMine} {hasDock} />
   {#if box.statusLines > 0}
     <span
       class="standing number"

@@ -8,6 +8,8 @@
     /** Describes the replica's state, for screen readers and the tooltip. */
     readonly label: string;
     readonly isPressed: boolean;
+    /** Whether the replica has the dock in place of the person's own. */
+    readonly hasDock: boolean;
     readonly isDragged: boolean;
     readonly onPress?: ((element: HTMLElement) => void) | undefined;
     /** The handlers for dragging and arrow keys. Set only while the replica can be moved across a partition. */
@@ -21,7 +23,7 @@
       | undefined;
     readonly children: Snippet;
   }
-  const { place, label, isPressed, isDragged, onPress, moves, children }: Props = $props();
+  const { place, label, isPressed, hasDock, isDragged, onPress, moves, children }: Props = $props();
 
   /** How far a pointer may move, in px, before a press counts as a drag. */
   const slack = 8;
@@ -86,6 +88,7 @@
   tabindex={onPress ? 0 : undefined}
   title={label}
   aria-label={label}
+  aria-current={hasDock || undefined}
   aria-haspopup={onPress && 'dialog'}
   aria-expanded={onPress && isPressed}
   onclick={() => !hasDragged && onPress?.(element)}
@@ -111,8 +114,22 @@
     cursor: pointer;
   }
 
-  .node[aria-expanded='true'] {
+  .node[aria-expanded='true']:not([aria-current]) {
     outline: 2.5px solid var(--ink);
+  }
+
+  /* The corners of a square, because a circle around a replica is a liar's halo or a timer. */
+  .node[aria-current]::after {
+    position: absolute;
+    inset: -11%;
+    border: 3px solid var(--ok);
+    border-radius: 14%;
+    mask:
+      linear-gradient(to right, #000 22%, transparent 0 78%, #000 0),
+      linear-gradient(#000 22%, transparent 0 78%, #000 0);
+    mask-composite: intersect;
+    content: '';
+    pointer-events: none;
   }
 
   .movable {

@@ -18,14 +18,26 @@
     readonly quorum: number;
     /** The pressed replica's element. The popover opens next to it, and returns the focus to it on closing. */
     readonly anchor: HTMLElement;
+    /** Whether the replica has the dock in place of the person's own. The popover then does not cover the dock. */
+    readonly hasDock: boolean;
     readonly onMove: ((seat: ReplicaId) => void) | undefined;
     readonly onLink: ((fault: LinkFaultChange) => void) | undefined;
     readonly onOpen: ((seat: ReplicaId) => void) | undefined;
     readonly seatActions: Snippet<[SeatView]> | undefined;
     readonly onClose: () => void;
   }
-  const { seat, sides, quorum, anchor, onMove, onLink, onOpen, seatActions, onClose }: Props =
-    $props();
+  const {
+    seat,
+    sides,
+    quorum,
+    anchor,
+    hasDock,
+    onMove,
+    onLink,
+    onOpen,
+    seatActions,
+    onClose,
+  }: Props = $props();
   const room = getRoomProtocol();
   const seats = $derived(sides.flatMap((side) => side.seats));
   const status = $derived.by(() => {
@@ -55,12 +67,14 @@
     element.showPopover?.();
     const { width, height } = element.getBoundingClientRect();
     const { left, right, top, bottom } = anchor.getBoundingClientRect();
+    const ring = hasDock ? anchor.parentElement : null;
+    const floor = ring?.getBoundingClientRect().bottom ?? innerHeight - gap;
     const beside = [right + gap, left - gap - width].find((x) => x > 0 && x + width < innerWidth);
-    const stacked = bottom + gap + height < innerHeight ? bottom + gap : top - gap - height;
+    const stacked = bottom + gap + height < floor ? bottom + gap : top - gap - height;
     const x = beside ?? (left + right - width) / 2;
     const y = beside === undefined ? stacked : (top + bottom - height) / 2;
     element.style.left = `${clamp(x, gap, innerWidth - width - gap)}px`;
-    element.style.top = `${clamp(y, gap, innerHeight - height - gap)}px`;
+    element.style.top = `${clamp(y, gap, Math.max(gap, floor - height))}px`;
     (element.querySelector('button') ?? element).focus({ preventScroll: true });
   }
 
@@ -89,6 +103,9 @@
   <header>
     <b><Text value="{seat.name}{seat.mine ? ' · you' : ''}" /></b>
     <p class="small soft"><Text value={status} /></p>
+    {#if hasDock}
+      <p class="small tone-ok"><Text value="The buttons below now act on {seat.name}." /></p>
+    {/if}
   </header>
   {#if onMove}
     <button type="button" onclick={() => onMove(seat.id)}>

@@ -1,20 +1,38 @@
 /** The line of suggestions in a simulated demo. */
+import { loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-bug-menus.ts';
+import { lieWordsBesides } from '#ui/cluster/lies/two-words.ts';
+import { behaveAtDock } from '#ui/screens/room/room-view.ts';
+import type { SuggestionActions } from '#ui/screens/room/suggestions/suggestion.ts';
 import { present } from '../setup/present.ts';
-import { startFirstLie } from './fuzzer/first-lie-check.ts';
 import type { Person } from './person.ts';
+import type { SimulatedRoom } from './simulated-room.ts';
 
 /** Presses the button of the suggestion. If that opens the sheet of lies, it also presses *Start lying*. */
-export function followSuggestion(visitor: Person): void {
+export async function followSuggestion(room: SimulatedRoom, visitor: Person): Promise<void> {
   const screen = present(visitor.screen);
-  present(visitor.view?.suggestion?.button).press({
+  let lying: Promise<void> | undefined;
+  const actions: SuggestionActions = {
     ...screen.facilitatorActions,
     perform: (action) => screen.session.controls.perform(action),
     performAt: (seat, action) => screen.reach.performAt(seat, action),
     giveDock: (seat) => screen.giveDock(seat),
     openLies(seat) {
       screen.giveDock(seat);
-      startFirstLie(visitor);
+      lying = startLyingAtDock(room, visitor, actions);
     },
     openInvitation: () => undefined,
-  });
+  };
+  present(visitor.view?.suggestion?.button).press(actions);
+  await lying;
+}
+
+async function startLyingAtDock(room: SimulatedRoom, visitor: Person, actions: SuggestionActions) {
+  const liarAtDock = () => (visitor.view?.docked?.view ?? visitor.view)?.forensics?.liar;
+  const liar = present(await room.until(5_000, liarAtDock));
+  const view = present(visitor.view);
+  const menu = await loadLieMenu(view.header.protocol);
+  const lie = present(menu({ n: liar.n, f: liar.f, liarCount: 1, isLeader: true })[0]);
+  const victims = lyingWith(liar, lie).at(-1)?.to ?? [];
+  const words = lieWordsBesides(liar.presentWords);
+  behaveAtDock(view, actions, lyingWith(liar, lie, { victims, accomplices: [], words }));
 }

@@ -1,6 +1,7 @@
 /** A demo suggests the next thing to try. A visitor who only follows it sees a fork and a conviction. */
 import { describe, expect, test } from 'vitest';
 import type { RoomProtocolName } from '#protocols/registry.ts';
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { putLunch } from '#runtime/controls/sample-commands.ts';
 import { isForked, isLeading } from '#ui/cluster/model/seat-view.ts';
 import { present } from '../../setup/present.ts';
@@ -8,9 +9,15 @@ import { pressRun, type TabFate } from '../demo.ts';
 import type { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { followSuggestion } from '../suggestions.ts';
-import { performAction } from './helpers/actions.ts';
+import { performAction, startLying } from './helpers/actions.ts';
 import { viewOf } from './helpers/screen.ts';
-import { expectOnScreens, inRoom, screenWaitMsMax, waitFor } from './helpers/story.ts';
+import {
+  expectOnScreens,
+  expectWithin,
+  inRoom,
+  screenWaitMsMax,
+  waitFor,
+} from './helpers/story.ts';
 
 const labelOn = ({ view }: Person) => view?.suggestion?.button?.label;
 
@@ -37,14 +44,14 @@ async function followAll(room: SimulatedRoom, visitor: Person, readingMs: number
     const label = await waitFor(room, 2 * screenWaitMsMax, () => labelOn(visitor));
     if (label === 'Add a phone') break;
     labels.push(label.replace(/^(Restart|Write) .*/, '$1'));
-    followSuggestion(visitor);
+    await followSuggestion(room, visitor);
     await waitFor(room, screenWaitMsMax, () => labelOn(visitor) !== label);
     await room.pass(readingMs);
   }
   return labels;
 }
 
-const faults = ['Write', 'Crash the leader', 'Restart', 'Split the network', 'Join the sides'];
+const faults = ['Write', 'Crash the leader', 'Restart', 'Partition it', 'Heal it'];
 const toPbft = [...faults, 'Make it lie…', 'Try it under PBFT'];
 const toRaft = [...faults, 'Make it lie…', 'Try it under Raft', 'Start again'];
 
@@ -85,13 +92,22 @@ test('what the visitor has done with other buttons is not suggested, in any tab 
 
 test('a crashed follower is restarted first, and does not count as the leader', () =>
   inDemo('raft', ['opens', 'opens'], async (room, visitor) => {
-    followSuggestion(visitor);
+    await followSuggestion(room, visitor);
     await expectOnScreens(room, [visitor], labelOn, 'Crash the leader');
     const { name } = present(viewOf(visitor).seats.find((seat) => !isLeading(seat)));
     performAction(present(room.people.find((one) => one.name === name)), { type: 'crash' });
     await expectOnScreens(room, [visitor], labelOn, `Restart ${name}`);
-    followSuggestion(visitor);
+    await followSuggestion(room, visitor);
     await expectOnScreens(room, [visitor], labelOn, 'Crash the leader');
+  }));
+
+test('a lie without a result is watched for a while, and then stopped', () =>
+  inDemo('raft', ['blocked', 'blocked'], async (room, ana) => {
+    await startLying(room, ana, { what: genericLie.silentToAll });
+    await expectOnScreens(room, [ana], labelOn, undefined);
+    await expectWithin(room, 25_000, () => labelOn(ana), 'Stop this lie');
+    await followSuggestion(room, ana);
+    await expectOnScreens(room, [ana], labelOn, 'Write “soup”');
   }));
 
 test('no fault is suggested while a tab is closed', () =>

@@ -220,7 +220,9 @@ describe('after a fork under Raft', () => {
         const seats = [ben, ...peopleExcept(room.people, ben)].map((one) => sessionOf(one).id);
         void facilitatorActions.changeCluster({ protocol: 'pbft', state: 'empty', seats });
       } else {
-        void facilitatorActions.allowLies(false).then(() => facilitatorActions.repeatLieUnder('pbft'));
+        void facilitatorActions
+          .allowLies(false)
+          .then(() => facilitatorActions.repeatLieUnder('pbft'));
       }
       await waitFor(room, 15_000, () => viewOf(ben).header.protocol === 'pbft');
       await room.pass(15_000);

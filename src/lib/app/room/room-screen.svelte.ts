@@ -448,7 +448,7 @@ export class RoomScreen {
   }
 
   /** Whether the view stays the same until the next event, because it shows no running timer or elapsed time. */
-  #isIdle({ seats, lie }: RoomView): boolean {
+  #isIdle({ seats, lie }: Pick<RoomView, 'seats' | 'lie'>): boolean {
     const isLive = this.timeTravel.picture === null;
     return (
       isLive &&
@@ -467,7 +467,10 @@ export class RoomScreen {
 
   #publish(): void {
     this.filterText = this.#filter();
-    this.view = this.filterText(this.#picture());
+    const picture = this.#picture();
+    // Only what a visible screen shows counts as tried. A bot's hidden screen learns of its crash earlier.
+    const suggestion = this.#suggestions.update(picture, this.#platform.clock.now());
+    this.view = this.filterText({ ...picture, suggestion });
     this.seatChoice.refresh();
     this.timeTravel.publish();
     // Update the DOM synchronously, so that the measured cost of a redraw includes the rendering.
@@ -475,7 +478,7 @@ export class RoomScreen {
   }
 
   /** Builds a snapshot of all that this screen knows now, and stores it in the history for time travel. */
-  #picture(): RoomView {
+  #picture(): Omit<RoomView, 'suggestion'> {
     const { session } = this;
     const now = this.#platform.clock.now();
     session.traceReceiver.want(this.#showsAllSteps || this.#isInspecting ? 'full' : 'brief');
@@ -542,9 +545,7 @@ export class RoomScreen {
       ...botSeatsOf(session, seats, mayOrder ? bots : null),
     };
     this.#history.keep(view, now, seatTrackers.sent);
-    const slowWrite = this.#slowWrite.update(view, now);
-    const suggestion = this.#suggestions.update({ ...view, slowWrite }, now);
-    return { ...view, slowWrite, suggestion };
+    return { ...view, slowWrite: this.#slowWrite.update(view, now) };
   }
 
   #seats(now: number): readonly SeatView[] {

@@ -1,5 +1,6 @@
 /** *Try it under PBFT*, or under Raft: the liar of one cluster tells the same two words in the next, from its first seat. */
 import type { Behaviour, LieWords } from '#protocols/shared/checking/behaviour.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
@@ -40,14 +41,20 @@ export async function repeatedLie<Id>(
   return what ? { what, to, with: [], when: null, words } : null;
 }
 
-/** How long the lie waits for replicas that have not started, in ms. */
-export const repeatedLieWaitMsMax = 8_000;
+/** How long the lie waits for replicas that are not ready, in ms. */
+const startMsMax = 8_000;
+
+interface PendingLie {
+  readonly unready: Set<MemberId>;
+  readonly awaitsWrite: boolean;
+  readonly tell: () => void;
+}
 
 /** Repeats this member's last lie with words, if an epoch asks for that and gives it the first seat. */
 export class LieRepeater {
   readonly #session: RoomSession;
   #told: ToldWords<MemberId> | null = null;
-  #pending: { readonly unheard: Set<MemberId>; readonly tell: () => void } | null = null;
+  #pending: PendingLie | null = null;
 
   constructor(session: RoomSession) {
     this.#session = session;
@@ -55,7 +62,7 @@ export class LieRepeater {
       if (event.type === 'epoch') this.#begin(event.run);
       // New words for the same victims do not change the declaration, so they bring no `declared` event.
       if (event.type === 'changed' && session.forensics.isLying) this.#remember();
-      if (event.type === 'steps') this.#onStarted(event.from);
+      if (event.type === 'steps') this.#onReport(event.from, event.batch.summary);
     });
   }
 
@@ -90,13 +97,22 @@ export class LieRepeater {
       // A failed load is ignored here, because the page shows its own notice for it.
       platform.load(() => repeatedLie(protocol, told, roster)).then(behave, () => undefined);
     };
-    this.#pending = { unheard: new Set(roster), tell };
-    clock.setTimeout(tell, repeatedLieWaitMsMax);
+    this.#pending = {
+      unready: new Set(roster),
+      awaitsWrite: !protocolNamed(protocol).signed,
+      tell,
+    };
+    clock.setTimeout(tell, startMsMax);
   }
 
-  /** A replica that has not started would miss its word. */
-  #onStarted(id: MemberId): void {
-    this.#pending?.unheard.delete(id);
-    if (this.#pending?.unheard.size === 0) this.#pending.tell();
+  /**
+   * A replica that has not started would miss its word. So would one that lacks the entry before it: where the first seat
+   * need not lead, the lie waits until the room's first write is no longer on its way.
+   */
+  #onReport(id: MemberId, { lastWrite }: ReplicaSummary): void {
+    const pending = this.#pending;
+    if (!pending || (pending.awaitsWrite && !lastWrite?.index)) return;
+    pending.unready.delete(id);
+    if (pending.unready.size === 0) pending.tell();
   }
 }

@@ -1,6 +1,11 @@
 /** Starts the first cluster of a room, or changes the running one. Both add the bots that are missing. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { defaultSwitchChoice, type ProtocolName, protocolNamed, seatsForOneFault } from '#protocols/registry.ts';
+import {
+  defaultSwitchChoice,
+  type ProtocolName,
+  protocolNamed,
+  seatsForOneFault,
+} from '#protocols/registry.ts';
 import { withLiarFirst } from '#runtime/room/accountability/repeated-lie.ts';
 import type { EpochPlan } from '#runtime/room/config/epoch-changer.ts';
 import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
@@ -116,10 +121,12 @@ export class ClusterStarter {
     const { roomConfig, forensics } = this.#handle.session;
     const running = roomConfig?.genesis?.genesis;
     if (running?.protocol === protocol) return;
-    const liars = (running?.roster ?? []).filter(({ id }) => forensics.declarationOf(id).hasLied);
-    const liar =
-      liars.find(({ id }) => forensics.declarationOf(id).behaviours.length > 0) ?? liars[0];
-    await this.change({ protocol, state: 'empty', liar: liar?.id });
+    const seats = running?.roster.map(({ id }) => id) ?? [];
+    const lying = seats.filter((id) => forensics.declarationOf(id).behaviours.length > 0);
+    const hasLied = (id: MemberId): boolean => forensics.declarationOf(id).hasLied;
+    // A proof can come before the liar's own report of the lie.
+    const liar = lying.find(hasLied) ?? seats.find(hasLied) ?? lying[0];
+    await this.change({ protocol, state: 'empty', liar });
   }
 
   /** Starts an epoch without the removed members. Adds only as many bots as are needed to tolerate a fault. */

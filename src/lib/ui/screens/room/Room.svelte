@@ -169,13 +169,6 @@
     />
   {/snippet}
   {#snippet notices()}
-    <RoomNotices
-      {view}
-      {actions}
-      {inspector}
-      onInspect={(tab) => layout.inspect(tab)}
-      children={moreNotices}
-    />
     {#if suggestion}
       <SuggestionLine
         {suggestion}
@@ -183,6 +176,13 @@
         onClose={() => actions.setSuggestionsClosed(true)}
       />
     {/if}
+    <RoomNotices
+      {view}
+      {actions}
+      {inspector}
+      onInspect={(tab) => layout.inspect(tab)}
+      children={moreNotices}
+    />
   {/snippet}
   {#snippet ring()}
     <Ring

@@ -14,7 +14,10 @@
   import Text from '#ui/base/translation/Text.svelte';
   import ClusterStatus from '#ui/panels/layout/ClusterStatus.svelte';
   import TopBar from '#ui/panels/layout/TopBar.svelte';
-  import FacilitatorTools, { type FacilitatorTool, facilitatorTools } from '#ui/panels/facilitator/FacilitatorTools.svelte';
+  import FacilitatorTools, {
+    type FacilitatorTool,
+    facilitatorTools,
+  } from '#ui/panels/facilitator/FacilitatorTools.svelte';
   import RoomBadges from './RoomBadges.svelte';
   import RoomMenu from './RoomMenu.svelte';
   import type { RoomSheet } from './RoomSheets.svelte';

@@ -27,7 +27,8 @@
     readonly menuItems: Snippet;
     readonly onSheet: (sheet: RoomSheet) => void;
   }
-  const { view, actions, tools, offersKeepWriting, offersInvite, menuItems, onSheet }: Props = $props();
+  const { view, actions, tools, offersKeepWriting, offersInvite, menuItems, onSheet }: Props =
+    $props();
   const { header, seatTransfers } = $derived(view);
   const { isByHand } = $derived(header.facilitation);
   const timeTravel = getTimeTravel();
@@ -56,12 +57,12 @@
       <MenuGroup title="Lead the room">
         {@render tools()}
         {#if offersKeepWriting}<fieldset disabled={isPast}>
-          <KeepWritingSwitch
-            isOn={header.writing !== 'off'}
-            blocker={header.writingBlocker}
-            onChange={actions.keepWriting}
-          />
-        </fieldset>{/if}
+            <KeepWritingSwitch
+              isOn={header.writing !== 'off'}
+              blocker={header.writingBlocker}
+              onChange={actions.keepWriting}
+            />
+          </fieldset>{/if}
       </MenuGroup>
     {/if}
     <MenuGroup title="The cluster">

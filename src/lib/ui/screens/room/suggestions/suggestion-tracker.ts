@@ -1,6 +1,5 @@
 /** Remembers what the visitor of a demo has tried. All tabs of the browser share that, and it survives a reload. */
 import * as v from 'valibot';
-import { repeatedLieWaitMsMax } from '#runtime/room/accountability/repeated-lie.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { demos } from '#ui/screens/entry/demos.ts';
 import {
@@ -14,6 +13,9 @@ import {
 const storageKey = 'synod-demo-suggestions';
 /** The storage keeps this many demos, the newest last. */
 const demosMax = 8;
+
+/** How long the visitor is asked to watch a lie without a result, or to wait for a repeated one, in ms. */
+const lieMsMax = 20_000;
 
 const recordSchema = v.object({
   code: v.string(),
@@ -30,8 +32,8 @@ export interface SuggestionView extends Suggestion {
 
 export class SuggestionTracker {
   readonly #session: ScreenSession;
-  /** When this screen first showed the current epoch, in ms. */
-  #shown = { epoch: 0, since: 0 };
+  /** The epoch with its liars, and since when this screen has shown them, in ms. */
+  #liars = { key: '', since: 0 };
 
   constructor(session: ScreenSession) {
     this.#session = session;
@@ -39,24 +41,29 @@ export class SuggestionTracker {
 
   /** Notes what `view` shows at `now` (in ms), and returns the next suggestion; `null` if there is none. */
   update(view: DemoView, now: number): SuggestionView | null {
-    const { isDemo, facilitator, phase, protocol, frozen, bug, writingBlocker, epoch } = view.header;
+    const { isDemo, facilitator, phase, protocol, frozen, bug, writingBlocker } = view.header;
     // Other protocols, a planted bug, a lesson and an activity call for other experiments.
     const isPlain = demos.some((demo) => demo.protocol === protocol) && !bug && !writingBlocker;
     if (!isDemo || !facilitator || phase !== 'running' || !isPlain || frozen) return null;
-    if (this.#shown.epoch !== epoch) this.#shown = { epoch, since: now };
 
     const record = this.#load();
     const fresh = experimentsIn(view).filter((one) => !record.tried.includes(one));
     const tried = [...record.tried, ...fresh];
     if (fresh.length > 0) this.#save({ ...record, tried });
-    const isYoung = now - this.#shown.since <= 2 * repeatedLieWaitMsMax;
-    const expectsLie = isYoung && Boolean(this.#session.run?.genesis.repeatsLie);
-    const suggestion = suggestionOf(view, { tried, expectsLie });
+    const suggestion = suggestionOf(view, { tried, awaitsLie: this.#awaitsLie(view, now) });
     return suggestion && { ...suggestion, isClosed: record.isClosed };
   }
 
   setClosed(isClosed: boolean): void {
     this.#save({ ...this.#load(), isClosed });
+  }
+
+  #awaitsLie({ header, seats }: DemoView, now: number): boolean {
+    const liars = seats.filter(({ liar }) => liar === 'declared').map(({ id }) => id);
+    const key = [header.epoch, ...liars].join();
+    if (key !== this.#liars.key) this.#liars = { key, since: now };
+    const isComing = this.#session.run?.genesis.repeatsLie && !seats.some(({ hasLied }) => hasLied);
+    return (liars.length > 0 || Boolean(isComing)) && now - this.#liars.since < lieMsMax;
   }
 
   #load(): DemoRecord {

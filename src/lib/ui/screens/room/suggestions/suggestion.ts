@@ -17,7 +17,10 @@ import type { RoomActions, RoomView } from '../room-view.ts';
 export const experiments = ['write', 'crash', 'partition', 'fork', 'conviction', 'phone'] as const;
 export type Experiment = (typeof experiments)[number];
 
-export type DemoView = Pick<RoomView, 'header' | 'seats' | 'commands' | 'convictions' | 'slowWrite'>;
+export type DemoView = Pick<
+  RoomView,
+  'header' | 'seats' | 'commands' | 'convictions' | 'slowWrite'
+>;
 
 /** What the button of a suggestion can do. */
 export interface SuggestionActions extends Pick<
@@ -39,8 +42,8 @@ export interface Suggestion {
 
 export interface DemoProgress {
   readonly tried: readonly Experiment[];
-  /** Whether this cluster has begun in order to repeat a lie, which may still come. */
-  readonly expectsLie: boolean;
+  /** Whether a lie is new or about to be repeated, so that its result may still come. */
+  readonly awaitsLie: boolean;
 }
 
 /** The experiments that `view` shows right now. */
@@ -73,10 +76,7 @@ export function suggestionOf(view: DemoView, progress: DemoProgress): Suggestion
   if (!untried) return null;
   if (view.header.nextEpoch) return { text: 'The cluster changes.' };
   return (
-    (isLieUntried ? afterLie(view, progress) : null) ??
-    repair(view) ??
-    watching(view) ??
-    untried
+    (isLieUntried ? afterLie(view, progress) : null) ?? repair(view) ?? watching(view) ?? untried
   );
 }
 
@@ -134,7 +134,7 @@ function partition({ seats, header }: DemoView): Suggestion {
   return {
     text: 'What if the network breaks in two?',
     button: {
-      label: 'Split the network',
+      label: 'Partition it',
       press: (on) => on.partition(suggestedPartition(seats, header.quorum)),
     },
   };
@@ -159,20 +159,25 @@ const addPhone: Suggestion = {
 // Between the experiments
 
 /** Waits for the result of a lie, and then leads to the other result. */
-function afterLie(view: DemoView, { expectsLie }: DemoProgress): Suggestion | null {
+function afterLie(view: DemoView, { awaitsLie }: DemoProgress): Suggestion | null {
   const result = lieResultIn(view);
   if (result === null) {
-    const isLying = view.seats.some(({ liar }) => liar === 'declared');
-    const watchLie = { text: 'Watch what the lie does to the copies.' };
-    return isLying || expectsLie ? (repair(view) ?? watchLie) : null;
+    if (awaitsLie) return repair(view) ?? { text: 'Watch what the lie does to the copies.' };
+    const liar = view.seats.find((seat) => seat.liar === 'declared' && seat.isInReach);
+    return liar ? (repair(view) ?? stopLie(liar)) : null;
   }
   const [text, protocol] =
     result === 'fork'
-      ? (['One liar broke Raft. PBFT signs its messages.', 'pbft'] as const)
-      : (['The lie failed here. Raft trusts its replicas.', 'raft'] as const);
+      ? (['One liar broke Raft. Can it break PBFT too?', 'pbft'] as const)
+      : (['The lie failed here. Does it fail under Raft too?', 'raft'] as const);
   const label = `Try it under ${protocolNamed(protocol).title}`;
   return { text, button: { label, press: (on) => on.repeatLieUnder(protocol) }, repeatsLie: true };
 }
+
+const stopLie = (liar: SeatView): Suggestion => ({
+  text: 'The copies still agree. Stop, and try another lie.',
+  button: { label: 'Stop this lie', press: actOn(liar, { type: 'behave', behaviours: [] }) },
+});
 
 function repair(view: DemoView): Suggestion | null {
   if (harmIn(view)) {
@@ -183,8 +188,8 @@ function repair(view: DemoView): Suggestion | null {
   }
   if (view.header.partition) {
     return {
-      text: 'Only a side with a quorum gets new words.',
-      button: { label: 'Join the sides', press: (on) => on.partition(null) },
+      text: 'In a partition, only a quorum gets new words.',
+      button: { label: 'Heal it', press: (on) => on.partition(null) },
     };
   }
   const repairs = view.seats.map((seat) => seat.isInReach && repairOf(seat));

@@ -5,7 +5,7 @@ import { expect } from './expect.ts';
 import { openMyLinks, press, type NamedTab } from './room.ts';
 
 export function myReplicaPanel(page: Page): Locator {
-  return page.getByRole('region', { name: 'My replica' });
+  return page.getByRole('region', { name: /^(My|.+’s) replica$/ });
 }
 
 /** A button of the panel *My replica*, by its whole label: `Cut off`, `Lie…`, `Wake`. */

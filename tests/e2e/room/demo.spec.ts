@@ -3,7 +3,10 @@
  * seat and which right is in room-simulation/stories/demo.test.ts.
  */
 import { chromium, type Page } from '@playwright/test';
+import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import { chromiumLaunchOptions } from '../../setup/chromium.ts';
+import { present } from '../../setup/present.ts';
+import { controlButton } from '../helpers/controls.ts';
 import {
   demoButtons,
   nameOfTab,
@@ -144,6 +147,39 @@ for (const protocol of ['pbft', 'hotstuff'] as const) {
       expect(await seatsOn(strict)).toEqual(['Ana', 'Ben', 'Bot 1', 'Bot 2']);
       await expectLieConvicted(tabs, strict);
       await expectSurvival(strict, tabAt(tabs, 1));
+    },
+  );
+}
+
+/** Presses the leader on the ring, which gives it the dock. Resolves to its name. */
+async function pressLeader(page: Page): Promise<string> {
+  const leader = async () => (await readRoomView(page, 'seats')).find(isLeading)?.name;
+  let name: string | undefined;
+  await expect.poll(async () => (name = await leader())).toBeDefined();
+  await press(replicaOnRing(page, present(name)));
+  return present(name);
+}
+
+for (const protocol of ['raft', 'pbft', 'hotstuff'] as const) {
+  test(
+    `with the pop-up blocker, one tab crashes the leader of ${protocol}, restarts it, and makes the leader lie`,
+    { tag: '@tabs' },
+    async ({ strict }) => {
+      const landing = tabAt(await runDemo(strict, protocol, 2), 1);
+      await waitForFirstCommit(landing);
+      const crashed = replicaOnRing(landing, await pressLeader(landing));
+      await press(controlButton(landing, 'Crash'));
+      await expect(crashed).toHaveAccessibleName(/crashed/);
+      await press(controlButton(landing, 'Restart'));
+      await expect(crashed).not.toHaveAccessibleName(/crashed/);
+
+      const liar = await pressLeader(landing);
+      await tellFirstLie(landing);
+      if (protocol === 'raft')
+        await expect(buttonNamed(landing, 'Try it under PBFT')).toBeVisible();
+      else await waitForConviction([landing], liar);
+      await press(controlButton(landing, 'Stop lying'));
+      await expect(controlButton(landing, 'Lie…')).toBeVisible();
     },
   );
 }

@@ -105,10 +105,9 @@ test('a phone has the facilitator’s tools in its menu, and leads back from a b
   await press(buttonNamed(page, 'Heal'));
 
   await press(replicaOnRing(page, 'Bot 1'));
-  await press(buttonNamed(page, 'Control Bot 1'));
   await expect(myReplicaPanel(page)).toContainText('Bot 1’s replica');
   await press(controlButton(page, 'Crash'));
-  await press(buttonNamed(page, 'Back to my screen'));
+  await press(buttonNamed(page, 'Back to my replica'));
   await expect(replicaOnRing(page, 'Bot 1')).toHaveAccessibleName(/crashed/);
   await expect(controlButton(page, 'Crash')).toBeVisible();
 });

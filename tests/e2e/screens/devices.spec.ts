@@ -128,8 +128,8 @@ test('the keyboard is enough for faults, lies, a partition and the past', async 
   await page.keyboard.press('Escape');
   await expect(buttonNamed(page, 'Room')).toBeFocused();
   await pressByKeyboard(replicaOnRing(page, 'Bot 1'), 60);
-  await reach('Control Bot 1');
-  await reach('Back to my screen');
+  await expect(myReplicaPanel(page)).toContainText('Bot 1’s replica');
+  await reach('Back to my replica');
   await expect(myReplicaPanel(page)).toContainText('My replica');
 });
 

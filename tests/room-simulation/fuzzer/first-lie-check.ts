@@ -13,6 +13,7 @@ import {
   lyingWith,
 } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Person } from '../person.ts';
 import { RoomFailure, sendPut, type SimulatedRoom } from '../simulated-room.ts';
@@ -112,17 +113,24 @@ function isReallyMissing(awaited: string, cores: Cores | null): boolean {
 
 export type ShownScreen = Pick<Person['tab'], 'view' | 'screen'>;
 
-/** Starts the lie at this `place` of the menu, from 0. Returns it; `null` if the screen of `liar` does not offer it. */
-export function startMenuLie({ view, screen }: ShownScreen, place: number, parties?: LieParties) {
-  const own = view?.forensics?.liar;
-  if (!view || !screen || !own || own.refusedBecause !== null) return null;
+/** The lie at this `place` of the menu, from 0, and the action that starts it; `null` if `view` does not offer it. */
+export function menuLieOn(view: ControlsView, place: number, parties?: LieParties) {
+  const own = view.forensics?.liar;
+  if (!own || own.refusedBecause !== null) return null;
   const isLeader = view.seats.some((seat) => seat.mine && isLeading(seat));
   const lie = menus.get(view.header.protocol)?.({ n: own.n, f: own.f, liarCount: 1, isLeader })[
     place
   ];
   if (!lie) return null;
-  screen.session.controls.perform({ type: 'behave', behaviours: lyingWith(own, lie, parties) });
-  return lie;
+  return { lie, action: { type: 'behave', behaviours: lyingWith(own, lie, parties) } as const };
+}
+
+/** Starts the lie at this `place` of the menu. Returns it; `null` if the screen does not offer it. */
+export function startMenuLie({ view, screen }: ShownScreen, place: number, parties?: LieParties) {
+  const offered = view && menuLieOn(view, place, parties);
+  if (!offered || !screen) return null;
+  screen.session.controls.perform(offered.action);
+  return offered.lie;
 }
 
 export const startFirstLie = (liar: ShownScreen, parties?: LieParties) =>
@@ -136,7 +144,9 @@ export const menuLengthOf = (protocol: string): number =>
 export function checkDrawnLies(room: SimulatedRoom): void {
   for (const { viewer, session } of readingsIn(room)) {
     const lie = viewer.view?.lie;
-    const cores = lie?.isPrivate && coresOf(room, session);
+    // The liar may be another replica, which has the viewer's dock.
+    const liar = room.people.flatMap(({ sessions }) => sessions).find(({ id }) => id === lie?.liar);
+    const cores = lie?.isPrivate && liar && coresOf(room, liar);
     if (!lie || !cores) continue;
     const receivers = lie.versions.flatMap(({ to }) => to);
     const absent = receivers.find((id) => !cores.reached.some((core) => core.id === id));

@@ -109,7 +109,17 @@ type Beginning = (typeof beginnings)[number];
 const actsOfBeginning: Record<Beginning, readonly FuzzActionName[]> = {
   cluster: [],
   lobby: ['latecomer', 'add a bot', 'new epoch'],
-  demo: ['close', 'close', 'reload', 'open in a tab'],
+  demo: [
+    'close',
+    'close',
+    'reload',
+    'open in a tab',
+    'give the dock',
+    'give the dock',
+    'crash at the dock',
+    'cut at the dock',
+    'lie at the dock',
+  ],
 };
 
 interface FuzzSetup extends RoomSetup {
@@ -208,6 +218,7 @@ function drawRoom(
 const lyingActs: readonly FuzzActionName[] = [
   'lie',
   'lie as the leader',
+  'lie at the dock',
   'lie in a group',
   'lying disk',
 ];

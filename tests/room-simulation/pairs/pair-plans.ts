@@ -37,7 +37,10 @@ function demoPlan({ protocol, seats, seed }: PairOptions, steps: readonly FuzzSt
   };
 }
 
-/** Every ordered pair of four faults at each seat and one partition: with the first still on, and undone. */
+/**
+ * Every ordered pair of four faults at each seat and one partition: with the first still on, and undone. After each
+ * first fault, the second tab also presses three buttons of the first seat.
+ */
 export function faultPairPlans(options: PairOptions): readonly FuzzPlan[] {
   const { seats, pauseMs } = options;
   const acts = ['crash', 'cut', 'close', 'lie from the menu'] as const;
@@ -46,12 +49,15 @@ export function faultPairPlans(options: PairOptions): readonly FuzzPlan[] {
   );
   // A deputy presses it, because a step of the founder would reopen her tab.
   const faults = [...atSeats, step('press partition', { who: 1 })];
-  return faults.flatMap((first) =>
-    faults.flatMap((second) => [
+  const giveDock = step('give the dock', { who: 1, choice: 0 });
+  const atDock = ['crash at the dock', 'cut at the dock', 'lie at the dock'] as const;
+  return faults.flatMap((first) => [
+    ...faults.flatMap((second) => [
       demoPlan(options, [{ ...first, pauseMs }, second]),
       demoPlan(options, [{ ...first, pauseMs }, step('undo'), second]),
     ]),
-  );
+    ...atDock.map((act) => demoPlan(options, [{ ...first, pauseMs }, giveDock, step(act)])),
+  ]);
 }
 
 /** Each lie of the menu, by the first leader and by the next. The other one crashes after *Stop lying*, or before the lie. */

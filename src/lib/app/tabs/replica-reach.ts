@@ -71,6 +71,7 @@ export class ReplicaReach {
       this.#channel?.close();
       this.#channel = openReachChannel(platform, name, (message) => this.#onMessage(message));
       this.#channel.send({ type: 'here', member: id });
+      this.#channel.send({ type: 'ask', docked: this.docked });
     }
     this.#askLater();
   }

@@ -7,6 +7,7 @@ import { activityFuzzActions } from './activities.ts';
 import { controlFuzzActions } from './controls.ts';
 import { demoFuzzActions } from './demo.ts';
 import { deviceFuzzActions } from './devices.ts';
+import { dockFuzzActions } from './dock.ts';
 import { facilitatorFuzzActions } from './facilitator.ts';
 import { groupFuzzActions } from './groups.ts';
 import { scriptFuzzActions } from './script.ts';
@@ -31,11 +32,11 @@ const drawn = {
   ...scriptFuzzActions,
 };
 
-const all = { ...drawn, ...demoFuzzActions };
+const all = { ...drawn, ...demoFuzzActions, ...dockFuzzActions };
 
 export type FuzzActionName = keyof typeof all;
 export const fuzzActions: Readonly<Record<FuzzActionName, FuzzAction>> = all;
-/** Those that seeds draw. */
+/** Those that seeds draw in any room. */
 export const fuzzActionNames = Object.keys(drawn) as FuzzActionName[];
 export const groupActionNames = Object.keys(groupFuzzActions) as FuzzActionName[];
 /** Those that only a room with a script has. */

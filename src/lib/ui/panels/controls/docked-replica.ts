@@ -31,7 +31,7 @@ export function dockedReplicaOf(seat: SeatView, card: ReplicaCard | null): Docke
   const replica = refusingPanelView(
     seat.isInReach
       ? { main: 'Waiting for its tab…', tone: 'plain' }
-      : { main: 'Out of reach:', after: 'its tab is closed or frozen.', tone: 'unknown' },
+      : { main: 'Out of reach:', after: 'its tab does not answer.', tone: 'unknown' },
   );
   return { seat, view: { seats: [{ ...seat, mine: true }], faults: [], replica, forensics: null } };
 }

@@ -101,6 +101,15 @@
       --line-size: var(--t-xs);
     }
 
+    .marked {
+      --touch: 24px;
+      padding-left: var(--s2);
+    }
+
+    .marked h2 {
+      font-size: var(--t-s);
+    }
+
     .head:not(.titled) .title {
       position: absolute;
       width: 1px;

@@ -53,7 +53,13 @@
   }: Props = $props();
 </script>
 
-<div class="stage surface" class:past={isPast} class:timed={isTimeBarOpen} class:by-hand={steps}>
+<div
+  data-stage
+  class="stage surface"
+  class:past={isPast}
+  class:timed={isTimeBarOpen}
+  class:by-hand={steps}
+>
   <div class="head">
     <div class="sentence"><ErrorBoundary>{@render headline()}</ErrorBoundary></div>
     {#if corner}<div class="corner">{@render corner()}</div>{/if}

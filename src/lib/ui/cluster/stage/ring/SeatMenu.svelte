@@ -1,9 +1,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { LinkFaultChange } from '#runtime/controls/link-fault.ts';
   import { lightDismiss, type PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -53,6 +55,9 @@
       mine !== seat &&
       sides.some((side) => side.seats.includes(mine) && side.seats.includes(seat)),
   );
+  const upright = new MediaQuery(media['phone-upright']);
+  /** On a phone, a replica with the dock gets one row over the log strip, so that the ring and the dock stay free. */
+  const isRow = $derived(hasDock && upright.current);
   let popover: HTMLElement;
 
   /** The popover's distance from the replica, and its minimum distance from the window's edge, in px. */
@@ -67,12 +72,13 @@
     element.showPopover?.();
     const { width, height } = element.getBoundingClientRect();
     const { left, right, top, bottom } = anchor.getBoundingClientRect();
-    const ring = hasDock ? anchor.parentElement : null;
-    const floor = ring?.getBoundingClientRect().bottom ?? innerHeight - gap;
+    const stage = hasDock ? anchor.closest('[data-stage]') : null;
+    const floor = stage?.getBoundingClientRect().bottom ?? innerHeight - gap;
     const beside = [right + gap, left - gap - width].find((x) => x > 0 && x + width < innerWidth);
     const stacked = bottom + gap + height < floor ? bottom + gap : top - gap - height;
     const x = beside ?? (left + right - width) / 2;
-    const y = beside === undefined ? stacked : (top + bottom - height) / 2;
+    const near = beside === undefined ? stacked : (top + bottom - height) / 2;
+    const y = isRow ? floor : near;
     element.style.left = `${clamp(x, gap, innerWidth - width - gap)}px`;
     element.style.top = `${clamp(y, gap, Math.max(gap, floor - height))}px`;
     (element.querySelector('button') ?? element).focus({ preventScroll: true });
@@ -94,17 +100,18 @@
   {@attach show}
   {@attach lightDismiss(close, anchor)}
   class="popover"
+  class:in-row={isRow}
   popover="manual"
   role="dialog"
   tabindex="-1"
   aria-label={seat.name}
   onclick={({ target }) => (target as Element).closest('button, a') && close('inside')}
 >
-  <header>
+  <header class:unseen={isRow}>
     <b><Text value="{seat.name}{seat.mine ? ' · you' : ''}" /></b>
     <p class="small soft"><Text value={status} /></p>
     {#if hasDock}
-      <p class="small tone-ok"><Text value="The buttons below now act on {seat.name}." /></p>
+      <p class="small tone-ok"><Text value="“Crash” and “Lie…” now act on {seat.name}." /></p>
     {/if}
   </header>
   {#if onMove}
@@ -136,6 +143,14 @@
     padding: var(--s1);
     color: var(--ink);
     font-size: var(--t-m);
+  }
+
+  .in-row {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    width: calc(100vw - 20px);
+    font-size: var(--t-s);
   }
 
   header {

@@ -121,19 +121,19 @@ describe.each(['raft', 'pbft', 'hotstuff'] as const)('%s', (protocol) => {
   test('the card is true, and acts, across a partition and from a replica that is cut off', () =>
     inDemo(protocol, 'tabs', async (room, [ana, ben]) => {
       lookAt(room, ben);
-      const [anaId, benId] = [sessionOf(ana).id, sessionOf(ben).id];
+      const benId = sessionOf(ben).id;
       const others = viewOf(ben).seats.flatMap(({ id }) => (id === benId ? [] : id));
       void ben.screen?.facilitatorActions.partition([[benId], others]);
       await waitFor(room, screenWaitMsMax, () => sessionOf(ana).links.isOnOtherSide(benId));
       performAction(ben, { type: 'cutAll' });
       await waitFor(room, screenWaitMsMax, () => seatOn(ben, { name: 'Ana' })?.stale);
 
-      giveDock(ben, anaId);
+      giveDock(ben, sessionOf(ana).id);
       await pressAtDock(room, ben, 'Crash');
       await expectText(room, () => lineOn(ben), /^Crashed/, 1_000);
       expect(conditionOf(ana)).toBe('crashed');
       // No trace has told this screen of the crash.
-      expect(seatOn(ben, { name: 'Ana' })?.condition).not.toBe('crashed');
+      expect(present(seatOn(ben, { name: 'Ana' })).condition).not.toBe('crashed');
     }));
 });
 

@@ -108,7 +108,7 @@ const demo: ScreenshotTour = async (context, screenshotter) => {
   await screenshotter.screen(first, 'live-demo');
   await tellFirstLie(first);
   await waitForConviction(tabs, await nameOfTab(first));
-  await press(buttonNamed(first, 'Freeze'));
+  await pressInRoomMenu(first, 'Freeze');
   await screenshotter.screen(first, 'live-conviction-liar');
   await screenshotter.on('window', other, 'live-conviction');
   await screenshotter.screen(other, 'live-conviction');

@@ -43,6 +43,13 @@ export async function tellFirstLie(page: Page): Promise<void> {
   await press(buttonNamed(page, 'Start lying'));
 }
 
+export const suggestionLine = (page: Page): Locator =>
+  page.getByRole('region', { name: 'Try next' });
+
+/** Waits until the line suggests `label`, and presses it. */
+export const followSuggestion = (page: Page, label: string | RegExp): Promise<void> =>
+  press(suggestionLine(page).getByRole('button', { name: label }));
+
 /** The replica `name` on the ring. */
 export const replicaOnRing = (page: Page, name: string): Locator =>
   page.locator(`section[aria-label=Cluster] [aria-label^="${name}"]`).first();

@@ -6,12 +6,14 @@ import { chromium, type Page } from '@playwright/test';
 import { isLeading } from '#ui/cluster/model/seat-view.ts';
 import { chromiumLaunchOptions } from '../../setup/chromium.ts';
 import { present } from '../../setup/present.ts';
-import { controlButton } from '../helpers/controls.ts';
+import { controlButton, pressInRoomMenu } from '../helpers/controls.ts';
 import {
   demoButtons,
+  followSuggestion,
   nameOfTab,
   replicaOnRing,
   runDemo,
+  suggestionLine,
   tellFirstLie,
   waitForConviction,
   waitForFirstCommit,
@@ -43,7 +45,7 @@ const iconOf = (page: Page) => page.locator('link[rel=icon]');
 async function expectAllCommit(tabs: readonly Page[]): Promise<void> {
   for (const tab of tabs) {
     await waitForFirstCommit(tab);
-    await expect(buttonNamed(tab, 'Freeze')).toBeVisible();
+    await expect(buttonNamed(tab, 'Partition')).toBeVisible();
   }
 }
 
@@ -53,6 +55,27 @@ async function expectSurvival(first: Page, other: Page): Promise<void> {
   await writeKey(other, 'without', 'Ana');
   await waitCommitted([{ name: 'Ben', page: other }], 'without', 'Ana');
   expect((await readRoomView(other, 'header')).epoch).toBe(1);
+}
+
+async function openBotInTab(page: Page, name: string): Promise<void> {
+  await press(replicaOnRing(page, name));
+  await page.getByRole('dialog', { name }).getByRole('button', { name: 'Open in a tab' }).click();
+}
+
+/** Seven suggestions and *Start lying* lead from Raft's first commit, through its fork, to a conviction under PBFT. */
+async function followSuggestions(page: Page): Promise<void> {
+  await followSuggestion(page, /^Write/);
+  await followSuggestion(page, 'Crash the leader');
+  await followSuggestion(page, /^Restart/);
+  await followSuggestion(page, 'Partition it');
+  await followSuggestion(page, 'Heal it');
+  await followSuggestion(page, 'Make it lie…');
+  await press(buttonNamed(page, 'Start lying'));
+  await expect(page.locator('[data-headline]')).toContainText('The copies differ');
+  await expect(buttonNamed(page, 'Find out')).toBeHidden();
+  await followSuggestion(page, 'Try it under PBFT');
+  await expect(page.locator('[data-headline]')).toContainText('convicted');
+  await expect(suggestionLine(page).getByRole('button', { name: 'Add a phone' })).toBeVisible();
 }
 
 async function expectLieConvicted(tabs: readonly Page[], liar: Page): Promise<void> {
@@ -97,11 +120,9 @@ test(
     const tabs = await runDemo(strict, 'raft', 2);
     await expectAllCommit(tabs);
     const ben = tabAt(tabs, 1);
-    const note = ben.getByRole('status', { name: 'Blocked tabs' });
-    await expect(note).toContainText('The browser blocked a tab');
     await expectSurvival(strict, ben);
 
-    // The bot still has its seat, and its note must not hide this one.
+    // The line of suggestions must not hide this note.
     const closed = ben.getByRole('status', { name: 'Closed tabs' });
     await expect(closed).toContainText(/Ana.? has left/);
     await ben.setViewportSize({ width: 683, height: 300 });
@@ -110,10 +131,9 @@ test(
     await expect(closed.getByRole('button')).toBeInViewport({ ratio: 0.5 });
     await ben.setViewportSize({ width: 1280, height: 720 });
     const opening = ben.context().waitForEvent('page');
-    await note.getByRole('button', { name: 'Open in a tab' }).click();
+    await openBotInTab(ben, 'Bot 1');
     await waitForFirstCommit(await opening);
     await expect.poll(() => seatsOn(ben)).toEqual(['Ana', 'Ben', 'Eva']);
-    await expect(note).toBeHidden();
 
     const reopening = ben.context().waitForEvent('page');
     await closed.getByRole('button', { name: 'Reopen a tab' }).click();
@@ -184,6 +204,24 @@ for (const protocol of ['raft', 'pbft', 'hotstuff'] as const) {
   );
 }
 
+test(
+  'with the pop-up blocker, the suggestions lead through a fork to a conviction, and can be closed',
+  { tag: '@tabs' },
+  async ({ strict }) => {
+    const landing = tabAt(await runDemo(strict, 'raft', 2), 1);
+    await followSuggestions(landing);
+    await press(buttonNamed(landing, 'Close the suggestions'));
+    await expect(suggestionLine(landing)).toBeHidden();
+    await pressInRoomMenu(landing, 'Show suggestions');
+    await expect(suggestionLine(landing)).toBeVisible();
+
+    await expect(buttonNamed(landing, 'Lessons')).toBeHidden();
+    await pressInRoomMenu(landing, 'Freeze');
+    await press(buttonNamed(landing, 'Unfreeze'));
+    await expect(buttonNamed(landing, 'Freeze')).toBeHidden();
+  },
+);
+
 test('a bot of the ring offers its seat to a new tab', { tag: '@tabs' }, async ({ page }) => {
   // As a browser that blocks every tab of the first press.
   await page.goto('/');
@@ -191,23 +229,20 @@ test('a bot of the ring offers its seat to a new tab', { tag: '@tabs' }, async (
   await page.evaluate(() => (window.open = () => null));
   await expectAllCommit(await runDemo(page, 'raft', 1));
   await page.evaluate((real) => void (window.open = real), open);
-  await press(replicaOnRing(page, 'Bot 2'));
-  await page
-    .getByRole('dialog', { name: 'Bot 2' })
-    .getByRole('button', { name: 'Open in a tab' })
-    .click();
+  await openBotInTab(page, 'Bot 2');
   await expect.poll(() => seatsOn(page)).toEqual(['Ana', 'Bot 1', 'Ben']);
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 360, height: 640 }, isMobile: true, hasTouch: true });
 
-  test('a demo opens no tab, and its button says so', async ({ page }) => {
+  test('a demo opens no tab, and its suggestions lead to a conviction', async ({ page }) => {
     await page.goto('/#/rooms');
     await press(buttonNamed(page, 'Run Raft with 2 bots'));
     await waitForFirstCommit(page);
     expect(await seatsOn(page)).toEqual(['Ana', 'Bot 1', 'Bot 2']);
     await expect(buttonNamed(page, 'Open in a tab')).toBeHidden();
+    await followSuggestions(page);
   });
 });
 

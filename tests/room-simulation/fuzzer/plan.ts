@@ -109,7 +109,15 @@ type Beginning = (typeof beginnings)[number];
 const actsOfBeginning: Record<Beginning, readonly FuzzActionName[]> = {
   cluster: [],
   lobby: ['latecomer', 'add a bot', 'new epoch'],
-  demo: ['close', 'close', 'reload', 'open in a tab'],
+  demo: [
+    'close',
+    'close',
+    'reload',
+    'open in a tab',
+    'add a phone',
+    'add a phone',
+    'seat a further guest',
+  ],
 };
 
 interface FuzzSetup extends RoomSetup {

@@ -35,6 +35,8 @@ const screenStates = {
     return run && run.membership.voters.join() !== run.setting.voters.join();
   },
   'a demo': ({ tab, view }) => view && tab.app?.tabs.isDemo(view.header.code),
+  'a guest who has a seat in a demo': ({ view }) =>
+    view?.guests.some(({ state }) => state === 'seated'),
   'a bot that another tab has restarted': ({ sessions: [own, ...bots] }) =>
     own?.seat.pageIncarnation === 1 && bots.some(({ seat }) => seat.pageIncarnation > 1),
   'a wiped seat': ({ view }) => view?.seats.some(({ condition }) => condition === 'wiped'),

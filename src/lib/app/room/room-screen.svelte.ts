@@ -38,8 +38,11 @@ import {
   type FacilitatorActions,
   facilitatorActionsOf,
 } from '#ui/panels/facilitator/facilitator-actions.ts';
+import { seatsNewcomers } from '#ui/panels/facilitator/demo-seats.ts';
 import { peopleViewOf } from '#ui/panels/people/people-view.ts';
 import type { ActivityController } from '#ui/screens/room/activity-controller.svelte.ts';
+import { withOwnWait } from '#ui/screens/room/guests/guest-view.ts';
+import { Seater } from '#app/tabs/seater.ts';
 import { openActivityControllers, type ActivityControllers } from './activities.ts';
 import { SeatChoice } from './seat-choice.svelte.ts';
 import { workshopRoomOf } from './workshop-room.ts';
@@ -113,6 +116,7 @@ export class RoomScreen {
   /** The facilitator's buttons. */
   readonly facilitatorActions: FacilitatorActions;
   readonly reach: ReplicaReach;
+  readonly seater: Seater;
   readonly lessons: RoomLessons;
   readonly activities: ActivityControllers;
   readonly applications: RoomApplications;
@@ -164,6 +168,7 @@ export class RoomScreen {
     this.#tagging = new UntrustedTextTagger(moderation);
     moderation.writers.load(this.#platform.tabStorage, this.#writersKey);
     this.facilitatorActions = facilitatorActionsOf(handle, (problem) => this.setProblem(problem));
+    this.seater = new Seater(this.session, this.facilitatorActions);
     this.#eventLogger = new EventLogger(
       this.#eventLog,
       memberNameTag,
@@ -211,6 +216,7 @@ export class RoomScreen {
     for (const stop of this.#stop) stop();
     this.#redraw.close();
     this.reach.close();
+    this.seater.close();
     this.#slowWrite.end();
     this.timeTravel.close();
     this.lessons.close();
@@ -493,12 +499,13 @@ export class RoomScreen {
     const context = { signaling, problem, mayOrder, group, facilitation, nextEpoch };
     const hall = hallStatusOf(this.#handle);
     const seatPlan = seatPlanOf(session, hall);
+    const { guests } = this.seater;
     const known = roomHeaderOf(session, seats, { ...context, plannedSeats: seatPlan.size });
     const link = this.#siteUrl + this.#inviteHash;
     const url = session.door.hall ? hallInvitationUrl(link) : link;
     const inviteUrl = withFacilitatorName(url, this.#filter()(known.facilitatorName));
     const header = {
-      ...known,
+      ...withOwnWait(known, guests, session.id),
       inviteUrl,
       tabUrl: this.#inviteHash,
       isDemo: this.#isDemo(),
@@ -539,7 +546,8 @@ export class RoomScreen {
       door: doorViewOf(this.#handle),
       rollCall: rollCallViewOf(this.#handle),
       split: roomSplitViewOf(this.#handle, this.#signaling),
-      ...botSeatsOf(session, seats, mayOrder ? bots : null),
+      guests,
+      ...botSeatsOf(session, seats, mayOrder && !seatsNewcomers(session) ? bots : null),
     };
     this.#history.keep(view, now, seatTrackers.sent);
     const slowWrite = this.#slowWrite.update(view, now);

@@ -16,7 +16,7 @@ import { roomHash } from '#ui/base/addresses/addresses.ts';
 import { noticeTexts, type NoticeKind } from '#ui/base/kit/text/notices.ts';
 import type { OpenedTab } from './open-tab.ts';
 import { openOwnTabChannel, type OwnTabChannel, type OwnTabMessage } from './tab-channel.ts';
-import { replaceBot, waitForTabs, type SeatingHost } from './tab-seating.ts';
+import { waitForTabs, type SeatingHost } from './tab-seating.ts';
 
 /** What this class needs of the app. */
 interface OpeningApp {
@@ -318,7 +318,7 @@ export class OwnTabs {
     if (tab?.host !== host) return;
     tab.member = member;
     if (tab.seat !== 'first cluster')
-      void replaceBot(host, member, tab.seat === 'any bot' ? null : tab.seat.bot);
+      host.seater.seatOpenedTab(member, tab.seat === 'any bot' ? null : tab.seat.bot);
   }
 
   #freeName(host: SeatingHost): string {

@@ -30,3 +30,6 @@ export const linkCloseReasons = [
   'it went to the hall',
 ] as const;
 export type CloseReason = (typeof linkCloseReasons)[number];
+
+/** The `why` of a link that its peer has ended. */
+export const goodbyeText = (reason: string): string => `it said goodbye: ${reason}`;

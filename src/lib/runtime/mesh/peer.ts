@@ -18,7 +18,7 @@ import type {
   FrameSection,
   SendOutcome,
 } from './transport.ts';
-import type { CloseReason } from './close-reasons.ts';
+import { type CloseReason, goodbyeText } from './close-reasons.ts';
 
 export interface MeshPeerContext {
   readonly source: ChannelSource;
@@ -265,7 +265,7 @@ export class MeshPeer {
     // After a reload, the peer's new page may start connecting before the old page's `bye` arrives.
     if (how === 'failed' || this.#isConnecting) return this.#failed(why);
     this.#present = false;
-    this.#why = `it said goodbye: ${why}`;
+    this.#why = goodbyeText(why);
     this.#emitStatus();
   }
 

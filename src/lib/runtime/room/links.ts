@@ -1,8 +1,11 @@
 /** Answers questions about one member's links to the others. It can neither send over them nor change them. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
+import { goodbyeText } from '#runtime/mesh/close-reasons.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { RoomSession } from './session.ts';
+
+const leftRoomTexts = ['it left the room', 'it went to another room'].map(goodbyeText);
 
 export class RoomLinks {
   readonly #session: RoomSession;
@@ -23,6 +26,12 @@ export class RoomLinks {
 
   isUp(member: MemberId): boolean {
     return this.all().some(({ peer, state }) => peer === member && state === 'up');
+  }
+
+  /** Whether `member` has said that it leaves. A closed tab does not say so, because it may be a reload. */
+  hasLeftRoom(member: MemberId): boolean {
+    const link = this.all().find(({ peer }) => peer === member);
+    return link?.state === 'down' && leftRoomTexts.includes(link.why);
   }
 
   /** The public key that `member` has proved to this page; `null` before that. */

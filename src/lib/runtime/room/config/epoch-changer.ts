@@ -15,6 +15,8 @@ import {
 import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import { isEpochUnsafe } from '../accountability/tolerance.ts';
+import { firstFacilitatorOf } from '../entry/hall-hosting.ts';
 import { agreedEpochEndOf, hasNoCommonEndState, type EpochEndReport } from '../epoch/base-state.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
 import {
@@ -155,6 +157,15 @@ export class EpochChanger {
     }, catchUpMs);
   }
 
+  /**
+   * Whether this tab starts the next epoch at once. After a fork, each facilitator would pass on another store, so the
+   * others give the first one time.
+   */
+  get #startsFirst(): boolean {
+    const session = this.#session;
+    return !isEpochUnsafe(session) || firstFacilitatorOf(session) === session.id;
+  }
+
   /** Drives an epoch change: asks the running cluster to stop, or starts the next epoch once it has stopped. */
   #advance(): void {
     const { run, isFacilitator, clock } = this.#session;
@@ -164,8 +175,10 @@ export class EpochChanger {
     const end = this.agreedEnd(run);
     if (end || hasNoCommonEndState(this.#session.ends.reports, run)) {
       this.#handled = roomConfig;
-      if (roomConfig.next) void this.#startNext(run.genesis, roomConfig.next, end);
-      else clock.setTimeout(() => this.#restartSameEpoch(run), catchUpMs);
+      const { next } = roomConfig;
+      if (!next) clock.setTimeout(() => this.#restartSameEpoch(run), catchUpMs);
+      else if (this.#startsFirst) void this.#startNext(run.genesis, next, end);
+      else clock.setTimeout(() => void this.#startNext(run.genesis, next, end), catchUpMs);
     } else if (roomConfig.next) {
       this.#session.orderSender.endEpoch();
     }

@@ -117,6 +117,11 @@ export class Facilitator {
     return this.#update(() => ({ keepWriting }));
   }
 
+  /** From now on, newcomers get seats without a press. */
+  seatNewcomers(): Promise<void> {
+    return this.#update(() => ({ seatsNewcomers: true }));
+  }
+
   /** Whether the guests of the hall may write. If not, their writes that wait are refused. */
   allowHallWrites(hallWrites: boolean): Promise<void> {
     return this.#update(() => ({ hallWrites }));

@@ -118,6 +118,8 @@ const roomConfigEntries = {
   lies: v.boolean(),
   /** Whether the replicas' clients generate writes automatically, outside lessons and activities. */
   keepWriting: v.boolean(),
+  /** Whether newcomers get seats without a press. Only a demo turns this on, with *Add your phone*. */
+  seatsNewcomers: v.boolean(),
   /** Whether the guests of the hall may write to the cluster. */
   hallWrites: v.boolean(),
   /** Whether the hall is open only because the room was full. It then closes by itself. */
@@ -200,6 +202,7 @@ export function initialRoomConfig(room: string): RoomConfig {
     partition: null,
     lies: true,
     keepWriting: true,
+    seatsNewcomers: false,
     hallWrites: true,
     isOverflowHall: false,
     recorded: true,

@@ -39,7 +39,7 @@ export interface SeatTransfer {
 
 /**
  * Lists the room's bots and the possible seat transfers.
- * @param own this tab's bots; `null` if the user may not control them
+ * @param own this tab's bots; `null` if this screen offers no transfers
  */
 export function botSeatsOf(
   session: ScreenSession,

@@ -16,6 +16,7 @@ import {
   hallLineOf,
   seatPlanOf,
 } from '#ui/panels/epoch/epoch-choice.ts';
+import { lineupAfterPress, seatsNewcomers, withOwnQuorum } from './demo-seats.ts';
 import { plannedRules, plannedVoters } from './seating-actions.ts';
 
 /**
@@ -95,7 +96,11 @@ export class ClusterStarter {
       const chosen = change.seats ?? this.#candidates().slice(0, size);
       const liar = chosen.find((id) => id === change.liar);
       const seats = liar ? withLiarFirst(chosen, liar) : chosen;
-      await this.#orderWithBots(this.#epoch, size - seats.length, (added) => ({
+      // Another protocol has another quorum, which a demo's guests must not be needed for.
+      const keepsQuorum = !change.seats && seatsNewcomers(session);
+      const grown = keepsQuorum && withOwnQuorum(session, { seats, size }, { protocol, switches });
+      const missing = (grown ? grown.size : size) - seats.length;
+      await this.#orderWithBots(this.#epoch, missing, (added) => ({
         protocol,
         profile,
         state,
@@ -120,6 +125,13 @@ export class ClusterStarter {
     const liar =
       liars.find(({ id }) => forensics.declarationOf(id).behaviours.length > 0) ?? liars[0];
     await this.change({ protocol, state: 'empty', liar: liar?.id });
+  }
+
+  /** Gives a guest of a demo a seat. Does nothing if the guest has one, or if the cluster is full. */
+  async seatGuest(guest: MemberId): Promise<void> {
+    while (this.#work) await this.#work;
+    const lineup = lineupAfterPress(this.#handle.session, guest);
+    if (lineup) await this.change(lineup);
   }
 
   /** Starts an epoch without the removed members. Adds only as many bots as are needed to tolerate a fault. */

@@ -77,6 +77,10 @@ export interface FacilitatorActions
   giveSeat(
     transfer: Pick<SeatTransfer, 'by'> & Record<'person' | 'bot', { readonly id: MemberId }>,
   ): Promise<void>;
+  /** In a demo: from now on, newcomers get seats without a press, while the demo's own replicas remain a quorum. */
+  seatNewcomers(): Promise<void>;
+  /** In a demo: gives a further guest a seat, and adds the bots with which the own replicas remain a quorum. */
+  seatGuest(guest: MemberId): Promise<void>;
   /** Founder only: makes a member a deputy. */
   delegate(member: MemberId): Promise<void>;
   /** Founder only: makes a deputy a guest again. */
@@ -152,6 +156,8 @@ export function facilitatorActionsOf(
     confirmPairing: (number) => pairing.confirm(number),
     askPairing: (code) => pairing.ask(code),
     endPairing: () => pairing.end(),
+    seatNewcomers: () => facilitator.seatNewcomers(),
+    seatGuest: (guest) => starter.seatGuest(guest),
     async addBots(more) {
       onProblem((await beforeStart(handle.bots.add(more))).problem);
     },

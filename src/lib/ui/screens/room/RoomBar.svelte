@@ -15,6 +15,7 @@
   import ClusterStatus from '#ui/panels/layout/ClusterStatus.svelte';
   import TopBar from '#ui/panels/layout/TopBar.svelte';
   import FacilitatorTools, { type FacilitatorTool, facilitatorTools } from '#ui/panels/facilitator/FacilitatorTools.svelte';
+  import { addsPhones } from './guests/guest-view.ts';
   import RoomBadges from './RoomBadges.svelte';
   import RoomMenu from './RoomMenu.svelte';
   import type { RoomSheet } from './RoomSheets.svelte';
@@ -59,9 +60,19 @@
       <Icon name="earlier" size={18} /><span class="ellipsis"><Text value={back.label} /></span>
     </button>
   {/if}
-  {#if showsCode}
+  {#if showsCode && addsPhones(header)}
     <button
-      class="code"
+      class="invite"
+      class:quiet={phone.current}
+      type="button"
+      aria-haspopup="dialog"
+      onclick={() => onSheet('invite')}
+    >
+      <Icon name="qr" size={18} /><Text value={phone.current ? 'Add a phone' : 'Add your phone'} />
+    </button>
+  {:else if showsCode}
+    <button
+      class="invite code"
       class:quiet={phone.current}
       type="button"
       aria-label="Room {header.code}: show code and QR"
@@ -113,7 +124,7 @@
       margin-left: var(--s3);
     }
 
-    .code {
+    .invite {
       padding-inline: var(--s2);
     }
   }

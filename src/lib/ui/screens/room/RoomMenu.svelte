@@ -10,6 +10,7 @@
   import BarMenu from '#ui/panels/layout/BarMenu.svelte';
   import { getPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
   import SplitButton from '#ui/screens/groups/SplitButton.svelte';
+  import { addsPhones } from './guests/guest-view.ts';
   import type { RoomSheet } from './RoomSheets.svelte';
   import type { RoomActions, RoomView } from './room-view.ts';
 
@@ -102,7 +103,9 @@
         <Icon name="help" />Show suggestions
       </button>
     {/if}
-    {#if offersInvite}{@render opens('invite', 'qr', 'Invite…')}{/if}
+    {#if offersInvite}
+      {@render opens('invite', 'qr', addsPhones(header) ? 'Add your phone…' : 'Invite…')}
+    {/if}
     {@render opens('recording', 'record', 'Recording…')}
     {#if !header.facilitator && !header.group}{@render opens(
         'facilitators',

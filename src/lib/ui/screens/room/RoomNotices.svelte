@@ -7,6 +7,7 @@
     InspectorState,
     InspectorTab,
   } from '#ui/panels/inspector/inspector-state.svelte.ts';
+  import GuestNote from './guests/GuestNote.svelte';
   import type { RoomActions, RoomView } from './room-view.ts';
 
   /** The notices below the headline of a live room, the most urgent first. */
@@ -27,6 +28,10 @@
       files.offer !== null &&
       files.offer.source !== files.file.source,
   );
+  const waitingGuest = $derived(
+    view.guests.find(({ state }) => state === 'needs a press') ??
+      view.guests.find(({ state }) => state !== 'seated'),
+  );
 
   /** A demo soon goes on to its next suggestion. */
   const besideSuggestionMs = 10_000;
@@ -38,6 +43,9 @@
 </script>
 
 <RoomNotes {header} {actions} hasHeadline />
+{#if waitingGuest && header.facilitator}
+  <GuestNote guest={waitingGuest} onSeat={actions.seatGuest} />
+{/if}
 {#if isFileOffered && !(inspector.isOpen && inspector.tab === 'Replica')}
   <Note
     text="A facilitator offers you a file for your replica."

@@ -14,6 +14,8 @@
   import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
   import Invite from '#ui/screens/lobby/Invite.svelte';
   import SaveRun from '#ui/screens/saved-run/SaveRun.svelte';
+  import AddPhoneSheet from './guests/AddPhoneSheet.svelte';
+  import { addsPhones } from './guests/guest-view.ts';
   import type { RoomView, RoomActions } from './room-view.ts';
 
   /** The sheet that is open over the room, if any. */
@@ -29,7 +31,9 @@
   const code = $derived(parseRoomCode(header.tabUrl) ?? header.code);
 </script>
 
-{#if sheet === 'invite'}
+{#if sheet === 'invite' && addsPhones(header)}
+  <AddPhoneSheet {view} {actions} {onClose} />
+{:else if sheet === 'invite'}
   <Sheet title="Invite" {onClose}>
     {#if header.signaling.text !== ''}<p><SignalingNote signaling={header.signaling} /></p>{/if}
     <Invite {code} url={header.inviteUrl} tabUrl={header.tabUrl} />

@@ -23,6 +23,7 @@ import type { RecordedStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
 import type { RoomSplitView } from '#ui/screens/groups/room-split-view.ts';
 import type { LobbyView } from '#ui/screens/lobby/lobby-view.ts';
 import type { PeopleSheetView } from '#ui/panels/people/people-view.ts';
+import type { GuestView } from './guests/guest-view.ts';
 import type { SlowWriteView } from './slow-write.ts';
 import type { SuggestionView } from './suggestions/suggestion-tracker.ts';
 
@@ -50,6 +51,8 @@ export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleS
   readonly linearizability: LinearizabilityView;
   /** The possible transfers of a bot's seat to a member who joined late. Empty except for facilitators. */
   readonly seatTransfers: readonly SeatTransfer[];
+  /** The guests of a demo who have a seat or wait for one. Empty before *Add your phone*. */
+  readonly guests: readonly GuestView[];
 }
 
 export interface RoomActions extends FacilitatorActions, RoomMoveActions, ReplicaControls {

@@ -1,0 +1,81 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import AddressChangeNote from '#ui/base/addresses/AddressChangeNote.svelte';
+  import { getSiteAddress } from '#ui/base/addresses/site-address-context.ts';
+  import CopyField from '#ui/base/kit/controls/CopyField.svelte';
+  import QrCode from '#ui/base/kit/graphics/QrCode.svelte';
+  import Note from '#ui/base/kit/Note.svelte';
+  import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
+  import AddressPicker from '#ui/screens/lobby/AddressPicker.svelte';
+  import JoinHelp from '#ui/screens/lobby/JoinHelp.svelte';
+  import type { RoomActions, RoomView } from '../room-view.ts';
+  import GuestNote from './GuestNote.svelte';
+  import { invitationProblemOf } from './guest-view.ts';
+
+  /** The invitation of a demo. Once it has been open, whoever joins gets a seat. */
+  interface Props {
+    readonly view: Pick<RoomView, 'header' | 'guests'>;
+    readonly actions: Pick<RoomActions, 'seatNewcomers' | 'seatGuest'>;
+    readonly onClose: () => void;
+  }
+  const { view, actions, onClose }: Props = $props();
+  const { header, guests } = $derived(view);
+  const url = $derived(header.inviteUrl);
+  const siteAddress = getSiteAddress();
+  const site = $derived(siteAddress());
+  const problem = $derived(invitationProblemOf(header));
+  const warning = $derived(problem || (site?.warning ?? ''));
+
+  onMount(() => void actions.seatNewcomers());
+
+  /** The time to read that a guest has a seat, in ms. Then the sheet closes, because it covers the ring. */
+  const confirmMs = 2_500;
+  const seatedBefore = untrack(() =>
+    guests.filter(({ state }) => state === 'seated').map(({ id }) => id),
+  );
+  const news = $derived(guests.filter(({ id }) => !seatedBefore.includes(id)));
+  const isDone = $derived(news.length > 0 && news.every(({ state }) => state === 'seated'));
+  $effect(() => {
+    if (!isDone) return;
+    const timer = setTimeout(() => onClose(), confirmMs);
+    return () => clearTimeout(timer);
+  });
+</script>
+
+<Sheet title="Add your phone" {onClose}>
+  {#if warning !== ''}
+    <Note text={warning} label="A problem" icon="warning" tone={problem ? 'fail' : 'unknown'} />
+  {/if}
+  <div class="stack tight" aria-live="polite">
+    {#each news as guest (guest.id)}
+      <GuestNote {guest} onSeat={actions.seatGuest} />
+    {:else}
+      {#if problem === ''}<p>Scan the code, and give a name. Your phone becomes a replica.</p>{/if}
+    {/each}
+  </div>
+  <div class="qr" class:useless={problem !== ''}>
+    <QrCode text={url} label="QR code of {url}" />
+  </div>
+  <CopyField text={url} label="Invite link" />
+  {#if site && site.choices.length > 1}<AddressPicker {site} />{/if}
+  <AddressChangeNote />
+  {#if problem === ''}<JoinHelp {url} open={false} />{/if}
+</Sheet>
+
+<style>
+  .qr {
+    justify-self: center;
+    width: min(100%, 46dvh, 420px);
+    background: #fff;
+    border: 1px solid var(--line);
+  }
+
+  .useless {
+    width: min(100%, 24dvh);
+    opacity: 0.3;
+  }
+
+  p {
+    text-align: center;
+  }
+</style>

@@ -1,7 +1,6 @@
 /** What happens to tabs, devices, the network and the server. */
 import type { SeededRandom } from '#runtime/simulator/random.ts';
 import { roomAbandonedAfterMs } from '#runtime/room/config/facilitator-presence.ts';
-import { addsPhones } from '#ui/screens/room/guests/guest-view.ts';
 import { demoTickets, loadTab } from '../../demo.ts';
 import type { Person } from '../../person.ts';
 import type { DeviceTraits } from '../../world/device.ts';
@@ -164,16 +163,6 @@ export const deviceFuzzActions = {
       person.tab.app?.tabs.expectTab(ticket, id);
       loadTab(room, person, ticket);
     });
-  }),
-  /** In a demo: the sheet opens, and one or two people scan its code. */
-  'add a phone': facilitatorFuzzAction(0, (context) => {
-    if (!addsPhones(context.view.header) || !invite(context, 'r')) return false;
-    if (context.random.chance(500)) invite(context, 'r');
-    return context.screen.facilitatorActions.seatNewcomers();
-  }),
-  'seat a further guest': facilitatorFuzzAction(0, ({ screen, view, random }) => {
-    const waiting = view.guests.filter(({ state }) => state === 'needs a press');
-    return withRandomItem(random, waiting, ({ id }) => screen.facilitatorActions.seatGuest(id));
   }),
   latecomer: { weight: 4, by: 'whoever', run: (context) => invite(context, 'r') },
   /** Large rooms are slow, so only the opening of a room with groups has this act. */

@@ -6,6 +6,7 @@ import type { FuzzAction } from './fuzz-action.ts';
 import { activityFuzzActions } from './activities.ts';
 import { controlFuzzActions } from './controls.ts';
 import { demoFuzzActions } from './demo.ts';
+import { demoGuestFuzzActions } from './demo-guests.ts';
 import { deviceFuzzActions } from './devices.ts';
 import { facilitatorFuzzActions } from './facilitator.ts';
 import { groupFuzzActions } from './groups.ts';
@@ -31,7 +32,7 @@ const drawn = {
   ...scriptFuzzActions,
 };
 
-const all = { ...drawn, ...demoFuzzActions };
+const all = { ...drawn, ...demoFuzzActions, ...demoGuestFuzzActions };
 
 export type FuzzActionName = keyof typeof all;
 export const fuzzActions: Readonly<Record<FuzzActionName, FuzzAction>> = all;

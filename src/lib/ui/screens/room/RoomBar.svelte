@@ -14,7 +14,10 @@
   import Text from '#ui/base/translation/Text.svelte';
   import ClusterStatus from '#ui/panels/layout/ClusterStatus.svelte';
   import TopBar from '#ui/panels/layout/TopBar.svelte';
-  import FacilitatorTools, { type FacilitatorTool, facilitatorTools } from '#ui/panels/facilitator/FacilitatorTools.svelte';
+  import FacilitatorTools, {
+    type FacilitatorTool,
+    facilitatorTools,
+  } from '#ui/panels/facilitator/FacilitatorTools.svelte';
   import { addsPhones } from './guests/guest-view.ts';
   import RoomBadges from './RoomBadges.svelte';
   import RoomMenu from './RoomMenu.svelte';
@@ -68,7 +71,7 @@
       aria-haspopup="dialog"
       onclick={() => onSheet('invite')}
     >
-      <Icon name="qr" size={18} /><Text value={phone.current ? 'Add a phone' : 'Add your phone'} />
+      <Icon name="qr" size={18} /><Text value={phone.current ? 'Add phone' : 'Add your phone'} />
     </button>
   {:else if showsCode}
     <button

@@ -3,6 +3,7 @@
   import AddressChangeNote from '#ui/base/addresses/AddressChangeNote.svelte';
   import { getSiteAddress } from '#ui/base/addresses/site-address-context.ts';
   import CopyField from '#ui/base/kit/controls/CopyField.svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import QrCode from '#ui/base/kit/graphics/QrCode.svelte';
   import Note from '#ui/base/kit/Note.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
@@ -53,8 +54,9 @@
       {#if problem === ''}<p>Scan the code, and give a name. Your phone becomes a replica.</p>{/if}
     {/each}
   </div>
-  <div class="qr" class:useless={problem !== ''}>
-    <QrCode text={url} label="QR code of {url}" />
+  <div class="qr" class:faded={problem !== '' || isDone} class:useless={problem !== ''}>
+    <div><QrCode text={url} label="QR code of {url}" /></div>
+    {#if isDone}<span class="done"><Icon name="check" size={72} /></span>{/if}
   </div>
   <CopyField text={url} label="Invite link" />
   {#if site && site.choices.length > 1}<AddressPicker {site} />{/if}
@@ -64,6 +66,7 @@
 
 <style>
   .qr {
+    position: relative;
     justify-self: center;
     width: min(100%, 46dvh, 420px);
     background: #fff;
@@ -72,7 +75,20 @@
 
   .useless {
     width: min(100%, 24dvh);
-    opacity: 0.3;
+  }
+
+  .faded div {
+    opacity: 0.15;
+  }
+
+  .done {
+    position: absolute;
+    inset: 30%;
+    display: grid;
+    place-items: center;
+    color: var(--surface);
+    background: var(--ok);
+    border-radius: 50%;
   }
 
   p {

@@ -1,6 +1,7 @@
 /** A second browser joins a demo. Who gets which seat, and when, is in room-simulation/stories/demo-guests.test.ts. */
 import { replicaOnRing, runDemo, waitForFirstCommit } from '../helpers/demo.ts';
 import { expect, test } from '../helpers/fixtures.ts';
+import { openMenuItem } from '../helpers/controls.ts';
 import { buttonNamed, enterName, press, waitCommitted, writeKey } from '../helpers/room.ts';
 
 test(
@@ -38,7 +39,7 @@ test(
     await press(page.getByRole('button', { name: /^Give .?Yan.? a seat/ }));
     await expect(buttonNamed(yan, 'Lie…')).toBeVisible();
 
-    await zoe.goto(`${baseURL}/#/rooms`);
+    await press(await openMenuItem(zoe, 'Room', 'Leave the room'));
     await expect(replicaOnRing(page, 'Zoe')).toBeHidden();
     await writeKey(yan, 'after', 'Zoe');
   },

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { seatKeptMs } from '#app/tabs/seater.ts';
 import { bothSidesLesson } from '#features/workshop/lessons/content/basics/both-sides.ts';
 import { invitationProblemOf } from '#ui/screens/room/guests/guest-view.ts';
+import { experimentsIn } from '#ui/screens/room/suggestions/suggestion.ts';
 import { present } from '../../setup/present.ts';
 import { startFirstLie } from '../fuzzer/first-lie-check.ts';
 import type { Person } from '../person.ts';
@@ -184,6 +185,15 @@ test('a closed tab of the demo stays a fault, and a crashed guest keeps the seat
     },
     { tabs: 'all tabs' },
   ));
+
+test('the suggestion of a phone counts as tried once a guest has a seat', () =>
+  inDemo(async (room, ana) => {
+    addYourPhone(ana);
+    await room.pass(3_000);
+    expect(experimentsIn(viewOf(ana))).not.toContain('phone');
+    await seatPhone(room, 'Zoe');
+    await expectOnScreens(room, [ana], (one) => experimentsIn(viewOf(one)).includes('phone'), true);
+  }));
 
 test('a removed guest is replaced by a bot', () =>
   inDemo(async (room, ana) => {

@@ -17,7 +17,10 @@ import type { RoomActions, RoomView } from '../room-view.ts';
 export const experiments = ['write', 'crash', 'partition', 'fork', 'conviction', 'phone'] as const;
 export type Experiment = (typeof experiments)[number];
 
-export type DemoView = Pick<RoomView, 'header' | 'seats' | 'commands' | 'convictions' | 'slowWrite'>;
+export type DemoView = Pick<
+  RoomView,
+  'header' | 'seats' | 'commands' | 'convictions' | 'slowWrite' | 'guests'
+>;
 
 /** What the button of a suggestion can do. */
 export interface SuggestionActions extends Pick<
@@ -54,7 +57,7 @@ export function experimentsIn(view: DemoView): readonly Experiment[] {
     partition: header.partition !== null,
     fork: lieResultIn(view) === 'fork',
     conviction: lieResultIn(view) === 'conviction',
-    phone: false,
+    phone: view.guests.some(({ state }) => state === 'seated'),
   };
   return experiments.filter((experiment) => isShown[experiment]);
 }
@@ -73,10 +76,7 @@ export function suggestionOf(view: DemoView, progress: DemoProgress): Suggestion
   if (!untried) return null;
   if (view.header.nextEpoch) return { text: 'The cluster changes.' };
   return (
-    (isLieUntried ? afterLie(view, progress) : null) ??
-    repair(view) ??
-    watching(view) ??
-    untried
+    (isLieUntried ? afterLie(view, progress) : null) ?? repair(view) ?? watching(view) ?? untried
   );
 }
 

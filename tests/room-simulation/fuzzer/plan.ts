@@ -119,6 +119,9 @@ const actsOfBeginning: Record<Beginning, readonly FuzzActionName[]> = {
     'crash at the dock',
     'cut at the dock',
     'lie at the dock',
+    'add a phone',
+    'add a phone',
+    'seat a further guest',
   ],
 };
 

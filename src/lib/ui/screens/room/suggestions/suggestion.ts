@@ -19,7 +19,7 @@ export type Experiment = (typeof experiments)[number];
 
 export type DemoView = Pick<
   RoomView,
-  'header' | 'seats' | 'commands' | 'convictions' | 'slowWrite'
+  'header' | 'seats' | 'commands' | 'convictions' | 'slowWrite' | 'guests'
 >;
 
 /** What the button of a suggestion can do. */
@@ -57,7 +57,7 @@ export function experimentsIn(view: DemoView): readonly Experiment[] {
     partition: header.partition !== null,
     fork: lieResultIn(view) === 'fork',
     conviction: lieResultIn(view) === 'conviction',
-    phone: false,
+    phone: view.guests.some(({ state }) => state === 'seated'),
   };
   return experiments.filter((experiment) => isShown[experiment]);
 }

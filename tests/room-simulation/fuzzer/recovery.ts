@@ -321,7 +321,8 @@ export class RecoveryCheck {
       if (state === 'done' || state === 'waiting') return state === 'done';
       if (guest && sent && state === 'unknown' && mayComeLate(this.#room.now - sent.at))
         return false;
-      if (guest ? !guest.state.isHostReachable : !view) return false;
+      // Somebody who has just left the hall has a screen before it has the cluster, and cannot write yet.
+      if (guest ? !guest.state.isHostReachable : view?.header.phase !== 'running') return false;
       const put = this.#oracle.writes.newPut();
       if (guest) guest.write(put);
       else sendPut(person, put);

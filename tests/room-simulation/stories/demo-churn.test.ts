@@ -75,7 +75,7 @@ test.each(runs)('twenty people come and go: $protocol, $tabs, seed $seed', (setu
     addYourPhone(ana);
     for (let number = 1; number <= 20; number++) {
       here.add(inviteAs(room, `Guest ${number}`));
-      if (number % 3 !== 0) await room.pass(random.pick([500, 3_000, 6_000]));
+      if (number % 3 !== 1) await room.pass(random.pick([500, 3_000, 6_000]));
       else if (await passUntilChange(room, ana, 10_000)) leave(random.pick([...here]));
       for (const guest of here) if (here.size > 3 || random.chance(400)) leave(guest);
       const waiting = Object.entries(guestStatesOn(ana)).find(([, s]) => s === 'needs a press');

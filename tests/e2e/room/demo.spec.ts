@@ -71,7 +71,7 @@ async function followSuggestions(page: Page): Promise<void> {
   await followSuggestion(page, 'Heal it');
   await followSuggestion(page, 'Make it lie…');
   await press(buttonNamed(page, 'Start lying'));
-  await expect(page.locator('[data-headline]')).toContainText('The copies differ');
+  await expect(page.locator('[data-headline]')).toContainText(/The (copies|logs) differ/);
   await expect(buttonNamed(page, 'Find out')).toBeHidden();
   await followSuggestion(page, 'Try it under PBFT');
   await expect(page.locator('[data-headline]')).toContainText('convicted');

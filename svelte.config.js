@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import adapter from '@sveltejs/adapter-static';
 import { computeBuildVersion } from './src/cli/setup/build.mjs';
 import { listFilesUnder } from './src/cli/setup/files.mjs';
+import { withBlockedScriptNote } from './src/lib/runtime/version/blocked-script.mjs';
 import { browserCheckHash, withBrowserCheck } from './src/lib/runtime/version/browsers.mjs';
 
 const page = 'build/index.html';
@@ -39,7 +40,7 @@ const anyPath = {
   async adapt(builder) {
     await toFiles.adapt(builder);
     const text = withBrowserCheck(readFileSync(page, 'utf8'));
-    const moved = text.replaceAll(/"\/(?=_app\/|favicon\.svg")/g, '"./');
+    const moved = withBlockedScriptNote(text).replaceAll(/"\/(?=_app\/|favicon\.svg")/g, '"./');
     // The policy names the scripts of the page by their hashes.
     const hashes = hashesOf(text).map((hash, i) => [hash, hashesOf(moved)[i] ?? hash]);
     writeFileSync(

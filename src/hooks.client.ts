@@ -24,6 +24,8 @@ function refuseFrame(): Promise<never> {
 
 export const init: ClientInit = async () => {
   if (window.top !== window) await refuseFrame();
+  // The note of blocked-script.mjs is only hidden so far.
+  document.getElementById('blocked-script')?.remove();
   repairAddress();
   addEventListener('popstate', repairAddress);
 };

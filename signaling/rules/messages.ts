@@ -197,7 +197,7 @@ export const signalingErrors = {
   'wrong-founder':
     'The server offered a room that somebody else opened, so this tab did not enter.',
   'no-webrtc':
-    'WebRTC is off in this browser, and this room has no Synod server that could relay for it. ' +
+    'WebRTC is off or blocked in this browser, and this room has no Synod server that could relay for it. ' +
     'Switch WebRTC on, use another browser, or join a room that has a Synod server.',
   'not-there': 'That member is not connected to the server right now.',
 } as const;

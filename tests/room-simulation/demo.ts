@@ -1,6 +1,6 @@
 /** A demo in a simulated room: one press, and the tabs of one browser are its people. */
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import type { OpenedTab } from '#app/tabs/open-tab.ts';
+import { answerPings, type OpenedTab } from '#app/tabs/open-tab.ts';
 import { Person } from './person.ts';
 import type { SimulatedRoom } from './simulated-room.ts';
 
@@ -9,6 +9,8 @@ export type TabFate = 'opens' | 'blocked' | 'slow';
 
 /** The browser of `opener` loads a tab with this ticket. It becomes one of the room's people. */
 export function loadTab(room: SimulatedRoom, opener: Person, ticket: string): Person {
+  const { page } = opener.tab;
+  if (page) answerPings((name) => page.platform.openChannel(name), ticket);
   const tab = new Person(room.world, opener.browser, `#/tabs/${ticket}`, ticket);
   tab.link = opener.link;
   room.people.push(tab);

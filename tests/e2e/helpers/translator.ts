@@ -56,7 +56,7 @@ function mistakesOn(page: Page, verbatim: RegExp): Promise<string[]> {
       while (walker.nextNode()) {
         const { data, parentElement } = walker.currentNode as Text;
         // Tooltips of pictures, titles and authors of sources, and the title for screen readers stay English.
-        const english = 'noscript, script, title, .paper, a[href^=http], #svelte-announcer';
+        const english = 'script, title, .paper, a[href^=http], #svelte-announcer';
         if (parentElement?.closest(english)) continue;
         const meaning = readBack(walker.currentNode);
         if (patterns.prose.test(data)) mistakes.push(`not translated: ${data}`);

@@ -82,12 +82,13 @@ test('a room that is full sends a newcomer to the hall, until a place is free', 
 });
 
 test(
-  'a browser without WebRTC takes its seat through the server',
+  'a browser whose WebRTC does nothing takes its seat through the server',
   { tag: '@tabs' },
   async ({ context, browser, consoleErrors }) => {
     const bare = await browser.newContext({ reducedMotion: 'reduce' });
     consoleErrors.watch(bare);
-    await bare.addInitScript(() => Reflect.deleteProperty(globalThis, 'RTCPeerConnection'));
+    // As a content blocker leaves it. network/bare-hub.spec.ts has a browser without the class.
+    await bare.addInitScript('RTCPeerConnection = class { createDataChannel() {} close() {} }');
     const room = await openLobby(context, 1);
     const ana = tabAt(room.tabs, 0);
     const ben = { name: 'Ben', page: await bare.newPage() };

@@ -155,6 +155,8 @@ export class SimulatedServer {
   readonly #device: SimulatedDevice;
   /** What it tells a page on its own machine, best first. */
   addresses: readonly LanAddress[] = [];
+  /** What a proxy in front of the server does with each WebSocket. Plain requests always pass. */
+  proxy: 'passes' | 'refuses' | 'hangs' = 'passes';
   thread: SimulatedThread;
   /** The metrics of the running process. */
   registry = new Registry();
@@ -186,8 +188,9 @@ export class SimulatedServer {
   /** Opens a WebSocket from `page`. */
   connect(page: SimulatedThread, events: SocketEvents): SimulatedSocket {
     const link = new SimulatedSocket(this.#world, page, events);
-    if (page.device.network === 'offline' || !this.isUp) page.post(20, () => link.fail());
-    else {
+    const fails = page.device.network === 'offline' || !this.isUp || this.proxy === 'refuses';
+    if (fails) page.post(20, () => link.fail());
+    else if (this.proxy === 'passes') {
       // A whole class is behind one address.
       const request = {
         url: signalingSocketPath,

@@ -2,7 +2,6 @@
   import { onMount, untrack, type Component } from 'svelte';
   import { page } from '$app/state';
   import JoinScreen from '#ui/screens/entry/JoinScreen.svelte';
-  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import { getAppContext } from '#app/shell/app-context.ts';
   import { hasEnteredRoom } from '#ui/screens/entry/last-used-name.ts';
   import {
@@ -11,7 +10,7 @@
     roomDisplayName,
   } from '#ui/base/addresses/invitation-params.ts';
   import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
-  import Text from '#ui/base/translation/Text.svelte';
+  import EnteringRoom from './EnteringRoom.svelte';
 
   /** The page that an invitation link opens. It asks for a name at once, and loads the room while the user types. */
   const appContext = getAppContext();
@@ -32,6 +31,7 @@
   const place = $derived(EnterRoom ? app?.place : undefined);
   const isEntering = $derived(!place || place.at === 'home' || place.at === 'entering');
   const problem = $derived(failure || (app?.problem ?? ''));
+  const offersCheck = $derived(app?.waitsForOwnServer ?? false);
   /**
    * Whether to ask for the name before the room has loaded. A returning browser waits instead: it may already have a
    * seat here, and it has the modules cached.
@@ -54,10 +54,10 @@
   <JoinScreen
     room={roomDisplayName(page.params.code ?? '', facilitator)}
     {problem}
+    {offersCheck}
     busy={submittedName !== '' || (app?.busy ?? false)}
     onJoin={(name) => (submittedName = name)}
   />
 {:else if isEntering}
-  <DocumentTitle title="Entering the room" />
-  <p class="entering" role="status"><Text value={problem || 'Entering the room…'} /></p>
+  <EnteringRoom {problem} {offersCheck} />
 {/if}

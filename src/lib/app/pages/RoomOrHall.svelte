@@ -82,7 +82,13 @@
   </p>
 {:else if selected.type !== 'outside' && screen && memberCode}
   {@const mayWipe = !watching && app.screens.chosen === 0}
-  {#if isStarting}<StartingReplicas awaitedTabs={app.tabs.awaitedTabs} />{/if}
+  {#if isStarting}
+    <StartingReplicas
+      awaitedTabs={app.tabs.awaitedTabs}
+      isOpenerSilent={app.tabs.opener.isSilent}
+      onShowLobby={screen.view?.header.facilitator ? () => app.tabs.showLobby() : null}
+    />
+  {/if}
   <!-- Recreate the page when the room changes, to discard open sheets and typed text. -->
   {#key screen.session.code}
     <memberCode.RoomPage

@@ -65,6 +65,7 @@
     seatVersionProblem={app?.seatVersionProblem ?? ''}
     rendezvous={app?.rendezvous ?? null}
     problem={app?.problem ?? ''}
+    offersCheck={app?.waitsForOwnServer ?? false}
     busy={app?.busy ?? waiting}
     {brings}
     anchor={page.url.hash.split('#')[2] ?? ''}

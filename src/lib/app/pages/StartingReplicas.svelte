@@ -2,13 +2,21 @@
   import Wordmark from '#ui/base/kit/graphics/Wordmark.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
-  /** `awaitedTabs`: how many tabs have not connected yet. */
-  const { awaitedTabs = 0 }: { readonly awaitedTabs?: number } = $props();
-  const status = $derived(
-    awaitedTabs === 0
-      ? 'Each makes its own key and disk, and connects to the others.'
-      : `Waiting for ${awaitedTabs === 1 ? 'one tab' : `${awaitedTabs} tabs`}. If you close a tab that does not load, a bot takes its seat.`,
-  );
+  interface Props {
+    /** How many tabs have not connected yet. */
+    readonly awaitedTabs?: number;
+    /** Whether the tab that opened this one has stopped answering. */
+    readonly isOpenerSilent: boolean;
+    /** Goes on without that tab; `null` if this tab cannot start a cluster. */
+    readonly onShowLobby?: (() => void) | null;
+  }
+  const { awaitedTabs = 0, isOpenerSilent, onShowLobby = null }: Props = $props();
+  const status = $derived.by(() => {
+    if (isOpenerSilent)
+      return 'The tab that opened this one does not answer. If it is still open, the browser has probably frozen it: switch to that tab to wake it.';
+    if (awaitedTabs === 0) return 'Each makes its own key and disk, and connects to the others.';
+    return `Waiting for ${awaitedTabs === 1 ? 'one tab' : `${awaitedTabs} tabs`}. If you close a tab that does not load, a bot takes its seat.`;
+  });
 </script>
 
 <!-- What every tab of a demo shows until its cluster runs. -->
@@ -16,8 +24,11 @@
   <div class="stack loose">
     <Wordmark />
     <h1>Starting the replicas…</h1>
-    <p class="soft" role="status"><Text value={status} /></p>
+    <p class:soft={!isOpenerSilent} role="status"><Text value={status} /></p>
     <progress aria-label="Starting"></progress>
+    {#if isOpenerSilent && onShowLobby}
+      <button type="button" onclick={onShowLobby}>Go on without it</button>
+    {/if}
     <a href="#/rooms">Cancel</a>
   </div>
 </main>
@@ -25,6 +36,7 @@
 <style>
   div {
     justify-items: center;
+    max-width: 38em;
     padding: var(--s4);
     text-align: center;
   }

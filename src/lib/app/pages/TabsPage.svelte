@@ -1,14 +1,17 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import { goto } from '$app/navigation';
   import DemoCards from '#ui/screens/entry/DemoCards.svelte';
+  import EntryProblem from '#ui/screens/entry/EntryProblem.svelte';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import NoticePage from '#ui/base/site/NoticePage.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { getAppContext } from '#app/shell/app-context.ts';
   import { InvitedTab } from '#app/tabs/invited-tab.svelte.ts';
+  import { isOwnTicket } from '#app/tabs/open-tab.ts';
   import { demoActionsOf, prefetchRoom } from './demo-actions.ts';
+  import NoNewTabs from './NoNewTabs.svelte';
   import StartingReplicas from './StartingReplicas.svelte';
 
   /** The page of a demo's tab until it has entered its room. `ticket` is empty in the tab that started the demo. */
@@ -16,11 +19,12 @@
   const appContext = getAppContext();
   const app = $derived(appContext.app);
   let invited = $state.raw<InvitedTab | null>(null);
+  const hasReplacedOpener = $derived(isOwnTicket(ticket));
 
   onMount(prefetchRoom);
   $effect(() => {
-    if (!app || ticket === '') return;
-    const tab = new InvitedTab(app, ticket);
+    if (!app || ticket === '' || hasReplacedOpener) return;
+    const tab = untrack(() => new InvitedTab(app, ticket));
     invited = tab;
     return () => tab.close();
   });
@@ -37,7 +41,9 @@
   const problem = $derived(app?.problem || invited?.problem || '');
 </script>
 
-{#if app?.place.at === 'notice'}
+{#if hasReplacedOpener}
+  <NoNewTabs />
+{:else if app?.place.at === 'notice'}
   <NoticePage
     kind={app.place.notice}
     detail={app.place.detail}
@@ -54,13 +60,15 @@
 {:else if problem !== ''}
   <Page title="The room does not open" section="rooms">
     <div class="stack loose">
-      <p class="tone-fail" role="alert"><Text value={problem} /></p>
+      <p class="tone-fail" role="alert">
+        <EntryProblem text={problem} offersCheck={app?.waitsForOwnServer ?? false} />
+      </p>
       <p><a class="button" href="#/rooms">Back to the rooms</a></p>
     </div>
   </Page>
 {:else if isOnItsWay}
   <DocumentTitle title="Starting the replicas" />
-  <StartingReplicas />
+  <StartingReplicas isOpenerSilent={app?.tabs.opener.isSilent ?? false} />
 {:else}
   <Page
     title="This tab has no room"

@@ -3,10 +3,9 @@
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
   import NoticePage from '#ui/base/site/NoticePage.svelte';
-  import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import { parseFounderId, parsePeerServerParams } from '#ui/base/addresses/addresses.ts';
-  import Text from '#ui/base/translation/Text.svelte';
   import { getApp } from '#app/shell/app-context.ts';
+  import EnteringRoom from './EnteringRoom.svelte';
   import RoomOrHall from './RoomOrHall.svelte';
 
   /** The page for watchers: it shows the room in the address, and takes no seat. */
@@ -26,6 +25,5 @@
     onChoose={(choice) => (choice === 'home' ? void goto('#/') : watch())}
   />
 {:else if app.place.at === 'home' || app.place.at === 'entering'}
-  <DocumentTitle title="Entering the room" />
-  <p class="entering" role="status"><Text value={app.problem || 'Entering the room…'} /></p>
+  <EnteringRoom problem={app.problem} offersCheck={app.waitsForOwnServer} />
 {/if}

@@ -1,6 +1,6 @@
 /** The actions of the buttons that start a demo. The home page uses them, so the room's modules load lazily. */
 import { goto } from '$app/navigation';
-import { hiddenTabsSleep, type DemoActions } from '#ui/screens/entry/demos.ts';
+import { hiddenTabsSleep, type Demo, type DemoActions } from '#ui/screens/entry/demos.ts';
 import { lastUsedName } from '#ui/screens/entry/last-used-name.ts';
 import type { FileRooms } from '#features/own-code/ui/code/RoomButton.svelte';
 import type { AppContext } from '#app/shell/app-context.ts';
@@ -25,8 +25,10 @@ export function prefetchRoom(): void {
 /** Starts a demo. Only a button press does this, so that neither Back nor a link can start one. */
 function runDemo({ ready }: AppContext, planOf: () => DemoPlan): void {
   if (isLeaving) return;
-  isLeaving = true;
   const plan = planOf();
+  // If `window.open` has replaced this page, stay there: the page at that address says what has happened.
+  isLeaving = !plan.tabs.some(({ ticket }) => location.hash.endsWith(ticket));
+  if (!isLeaving) return;
   prefetchRoom();
   void goto('#/tabs').finally(() => (isLeaving = false));
   void ready.then((app) => app.tabs.runDemo(plan));
@@ -40,6 +42,10 @@ export const demoActionsOf = (appContext: AppContext): DemoActions => ({
       return { protocol, seats, tabs };
     }),
 });
+
+/** Starts a demo that opens no tab. */
+export const runDemoWithBots = (appContext: AppContext, { protocol, sketch }: Demo): void =>
+  runDemo(appContext, () => ({ protocol, seats: sketch.seats, tabs: [] }));
 
 export const fileRoomsOf = (appContext: AppContext): FileRooms => ({
   handOver: async (source) => (await appContext.ready).tabs.handOverFile(source),

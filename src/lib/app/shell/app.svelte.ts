@@ -107,6 +107,8 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   /** The last room link that this tab followed. It is kept while the page asks for the user's name. */
   #link: RoomLink | null = null;
   #onOpen: OnOpen | null = null;
+  /** Whether the room that this tab is opening is for this browser, and so can do without a server. */
+  #isServerOptional = false;
   /** Whether this seat was last used by another version of the app. */
   #isUpgraded = false;
   #stopListening: () => void = () => undefined;
@@ -135,6 +137,11 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     return this.#connection?.groups ?? null;
   }
 
+  /** Whether the page's own server keeps this tab waiting. *Check this device* tests that server. */
+  get waitsForOwnServer(): boolean {
+    return this.signaling.state === 'reconnecting' && this.rendezvous.place === null;
+  }
+
   /** Lazily loads the modules that a room member needs; call it early to prefetch. Resolves to `null` on failure. */
   async loadMembers(): Promise<Code | null> {
     return (this.memberCode ??= await this.platform.load(this.#importMembers).catch(() => null));
@@ -158,7 +165,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
 
   /**
    * Opens a room, and calls `onOpen` inside it. Its code comes from the server, or from the facilitator's key. A room
-   * `for this browser` also opens if no server answers.
+   * `for this browser` also opens if no server answers, or if the first connection to it fails.
    */
   startRoom(
     name: string,
@@ -170,6 +177,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
       if (use === 'for this browser') await this.rendezvous.allowWithoutServer();
       if (!(await this.#checkRendezvous())) return;
       this.#onOpen = onOpen;
+      this.#isServerOptional = use === 'for this browser';
       await this.#enterWithSeat(
         await createSeat(this.platform, { room: '', name, role: 'facilitator' }),
       );
@@ -465,11 +473,27 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     if (state.state === 'waiting' && seat) {
       this.#showNotice('waiting', `You are ${seat.name}, number ${applicantNumberOf(seat.id)}.`);
     }
-    // Do not report an unreachable PeerServer if another tab has invited this one: it can enter without a server.
-    const needsServer = this.rendezvous.place === null || this.tabs.skipsLobbyOf !== seat?.room;
-    if (state.state === 'reconnecting' && needsServer)
-      this.problem = this.rendezvous.retryText(state.why);
+    if (state.state === 'reconnecting' && seat) void this.#onConnectionFailed(seat, state.why);
     if (state.state === 'refused') void this.#onRefused(state.error, state.why);
+  }
+
+  /** Handles a failed connection to signaling while this tab is still outside its room. */
+  async #onConnectionFailed(seat: Seat, why: string): Promise<void> {
+    if (this.#isServerOptional && this.waitsForOwnServer) return this.#startWithoutServer(seat);
+    // Do not report an unreachable PeerServer if another tab has invited this one: it can enter without a server.
+    if (!this.waitsForOwnServer && this.tabs.skipsLobbyOf === seat.room) return;
+    const text = await this.rendezvous.retryText(why);
+    const isStillFailing = this.signaling.state === 'reconnecting' && !this.#currentRoom;
+    if (isStillFailing) this.problem = text;
+  }
+
+  /** Gives up the page's own server, and opens the room for this browser anew. `unused` was never in a room. */
+  async #startWithoutServer(unused: Seat): Promise<void> {
+    const onOpen = this.#onOpen;
+    this.#leave('it could not enter');
+    this.rendezvous.giveUpOwnServer();
+    void forgetSeat(this.platform, unused.id);
+    await this.startRoom(unused.name, onOpen, 'for this browser');
   }
 
   async #onRefused(error: SignalingError, why: string): Promise<void> {
@@ -515,6 +539,8 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   }
 
   #leave(reason: CloseReason): void {
+    // The tab stops trying, so it must no longer say that it tries again.
+    if (this.signaling.state === 'reconnecting') this.problem = '';
     this.#stopListening();
     this.tabs.onLeave();
     this.screens.close();
@@ -523,6 +549,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.#abandoned?.leave(reason);
     this.#abandoned = null;
     this.#onOpen = null;
+    this.#isServerOptional = false;
     this.#handle = null;
     this.#group = null;
     this.#home = null;

@@ -7,11 +7,13 @@ import { parseRoomCode } from '#signaling/rules/messages.ts';
 import {
   parseFounderId,
   findOtherSiteInvitation,
+  isOwnServerUp,
   parsePeerServerParams,
   roomHash,
   rendezvousFor,
 } from '#ui/base/addresses/addresses.ts';
 import { SiteAddress } from '#ui/base/addresses/site-address.svelte.ts';
+import { blockedSocketsText } from '#ui/base/kit/text/notices.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
 /** The public PeerServer of the PeerJS project, and a STUN server, without which a room works on one LAN only. */
@@ -74,14 +76,16 @@ export class RendezvousChoice {
     return this.hasOwnServer !== null || (this.place !== null && this.#platform.isOnline());
   }
 
-  /**
-   * If this page's site does not answer now, chooses {@link offlinePlace}, so that a demo still runs. The public
-   * PeerServer would be a third party that nobody has asked for.
-   */
+  /** If this page's site does not answer now, goes on without a server, so that a demo still runs. */
   async allowWithoutServer(): Promise<void> {
     if (this.place === null)
       await Promise.race([this.#discover(), delay(this.#platform.clock, siteAnswerMsMax)]);
-    if (this.hasOwnServer === null) this.place ??= offlinePlace;
+    if (this.hasOwnServer === null) this.giveUpOwnServer();
+  }
+
+  /** Chooses {@link offlinePlace}. The public PeerServer would be a third party that nobody has asked for. */
+  giveUpOwnServer(): void {
+    this.place ??= offlinePlace;
   }
 
   /**
@@ -101,7 +105,9 @@ export class RendezvousChoice {
   }
 
   /** The message to show while reconnecting to the server. `why` is the server's reason, or empty if it gave none. */
-  retryText(why: string): string {
+  async retryText(why: string): Promise<string> {
+    if (why === '' && this.place === null && (await isOwnServerUp(this.#platform)))
+      return `${blockedSocketsText} Trying again.`;
     const isOnline = this.#platform.isOnline();
     if (!isOnline && (why === '' || this.place !== null))
       return `${needsNetworkText} Trying again.`;

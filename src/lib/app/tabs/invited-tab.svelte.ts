@@ -12,7 +12,7 @@ import { openOwnTabChannel, type OwnTabChannel, type OwnTabMessage } from './tab
 /** What this class needs of the app. */
 interface InvitedApp {
   readonly platform: PagePlatform;
-  readonly tabs: Pick<OwnTabs, 'onInvited'>;
+  readonly tabs: Pick<OwnTabs, 'opener' | 'onOpened' | 'onInvited'>;
   readonly rendezvous: { place: PeerServerConfig | null };
   join(address: string, name: string): Promise<void>;
 }
@@ -39,6 +39,7 @@ export class InvitedTab {
   constructor(app: InvitedApp, ticket: string) {
     this.#app = app;
     this.#ticket = ticket;
+    app.tabs.onOpened(ticket);
     this.#channel = openOwnTabChannel(app.platform, (message) => this.#onMessage(message));
     this.#stopAsking = repeatOnClock(app.platform.clock, askEveryMs, () => this.#ask());
     this.#ask();
@@ -48,12 +49,15 @@ export class InvitedTab {
   close(): void {
     this.#stopAsking();
     if (this.state === 'invited') return;
+    this.#app.tabs.opener.stop();
     this.#channel.send({ type: 'cancel', ticket: this.#ticket });
     this.#channel.close();
   }
 
   #ask(): void {
     const isOpened = this.#app.platform.tabStorage.get(ticketKey) === this.#ticket;
+    // A frozen opener may still know the ticket.
+    if (this.#app.tabs.opener.isSilent) this.#unanswered = 0;
     if (this.#unanswered++ >= unansweredMax[isOpened ? 'opened' : 'other']) this.state = 'unknown';
     this.#channel.send({ type: 'ask', ticket: this.#ticket });
   }

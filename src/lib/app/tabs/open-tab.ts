@@ -1,5 +1,6 @@
 /** Opens a tab that asks this one for an invitation (tab-channel.ts). */
-import { tabStorage } from '#runtime/platform/site-data.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { openBroadcastChannel, tabStorage } from '#runtime/platform/site-data.ts';
 
 export interface OpenedTab {
   readonly ticket: string;
@@ -12,10 +13,29 @@ export interface OpenedTab {
 /** The storage key of the ticket. A new tab inherits its opener's storage, and so can tell that a button opened it. */
 export const ticketKey = 'synod-ticket';
 
+/** The window's name keeps about ten tickets. */
+const nameLengthMax = 440;
+
+/** The name of the channel on which the tab with `ticket` pings its opener. */
+export const pingChannelOf = (ticket: string): string => `synod-opener/${ticket}`;
+
+/** Answers the pings of the tab with `ticket`. It needs no app, so a page that is still loading answers too. */
+export function answerPings(openChannel: PagePlatform['openChannel'], ticket: string): void {
+  const channel = openChannel(pingChannelOf(ticket));
+  if (channel) channel.onmessage = () => channel.postMessage('pong');
+}
+
+/** Whether this tab made `ticket`. If the ticket is also in its address, `window.open` has replaced the page. */
+export const isOwnTicket = (ticket: string): boolean =>
+  ticket !== '' && window.name.split(' ').includes(ticket);
+
 /** Opens a tab with a new ticket. Call it during a user gesture, or the browser blocks the pop-up. */
 export function openTab(): OpenedTab {
   const ticket = crypto.getRandomValues(new Uint32Array(4)).join('-');
   tabStorage.set(ticketKey, ticket);
+  // The name outlasts a page, as the storage does. But a new tab does not inherit it.
+  window.name = `${window.name} ${ticket}`.slice(-nameLengthMax);
+  answerPings(openBroadcastChannel, ticket);
   // Do not pass `noopener`: `window.open` would then always return `null`, which looks like a blocked pop-up.
   const tab = window.open(`#/tabs/${ticket}`, '_blank');
   if (!tab) return { ticket, isBlocked: true };

@@ -15,6 +15,7 @@ import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import { roomHash } from '#ui/base/addresses/addresses.ts';
 import { noticeTexts, type NoticeKind } from '#ui/base/kit/text/notices.ts';
 import type { OpenedTab } from './open-tab.ts';
+import { OpenerWatch } from './opener-watch.svelte.ts';
 import { openOwnTabChannel, type OwnTabChannel, type OwnTabMessage } from './tab-channel.ts';
 import { waitForTabs, type SeatingHost } from './tab-seating.ts';
 
@@ -63,7 +64,7 @@ interface ExpectedTab {
 const founderName = 'Ana';
 const tabNames = ['Ben', 'Eva', 'Leo', 'Ida', 'Max', 'Noa', 'Kim', 'Uma'];
 
-/** Show the lobby if the demo's first tab is silent for this many seconds. A stall of this tab counts as 1 s. */
+/** Show the lobby if the first tab runs, but reports no start for this many seconds. A stall of this tab counts as 1 s. */
 const silentSecondsMax = 20;
 
 /** How long to wait for another tab to accept a student's file, in ms. After that it counts as closed or asleep. */
@@ -84,6 +85,8 @@ export class OwnTabs {
   skipsLobbyOf = $state<string | null>(null);
   /** How many tabs the demo still waits for before it starts its cluster. */
   awaitedTabs = $state(0);
+  /** Watches the tab that opened this one, until this tab has a cluster. */
+  readonly opener: OpenerWatch;
   readonly #platform: PagePlatform;
   readonly #app: OpeningApp;
   readonly #channel: OwnTabChannel;
@@ -98,6 +101,7 @@ export class OwnTabs {
   constructor(app: OpeningApp) {
     this.#app = app;
     this.#platform = app.platform;
+    this.opener = new OpenerWatch(app.platform);
     this.#channel = openOwnTabChannel(app.platform, (message) => this.#onMessage(message));
     app.platform.onTabEvent(({ type }) => type === 'pagehide' && this.#endStart());
   }
@@ -145,6 +149,16 @@ export class OwnTabs {
     return this.#list(noPathKey).includes(code);
   }
 
+  /** This tab was opened with `ticket`, and asks for its invitation. */
+  onOpened(ticket: string): void {
+    this.opener.start(ticket, () => !this.#host?.session.run);
+  }
+
+  /** Stops waiting for the first tab to start the cluster, and shows the lobby. */
+  showLobby(): void {
+    this.skipsLobbyOf = null;
+  }
+
   /** This tab follows the invitation for `ticket` into the room `code`. */
   onInvited(ticket: string, code: string): void {
     this.#ticket = ticket;
@@ -155,6 +169,7 @@ export class OwnTabs {
   onLeave(): void {
     this.#endStart();
     if (this.#ticket) this.#channel.send({ type: 'cancel', ticket: this.#ticket });
+    this.opener.stop();
     this.#ticket = null;
   }
 
@@ -165,7 +180,9 @@ export class OwnTabs {
     this.#stopCountingSilence();
     let seconds = 0;
     this.#stopCountingSilence = repeatOnClock(this.#platform.clock, 1_000, () => {
-      if (++seconds < silentSecondsMax) return;
+      // The start goes on when a frozen first tab wakes, so the screen asks the person to wake it.
+      seconds = this.opener.isSilent ? 0 : seconds + 1;
+      if (seconds < silentSecondsMax) return;
       this.#stopCountingSilence();
       if (this.skipsLobbyOf === code && !this.#host?.session.run) this.skipsLobbyOf = null;
     });

@@ -3,9 +3,6 @@ import { meshLimits } from './limits.ts';
 import { icePathOf, iceResponseCountOf } from './webrtc/ice-path.ts';
 import type { LinkPath } from './transport.ts';
 
-/** Whether WebRTC exists: some browsers have it switched off, by policy or by a privacy setting. */
-export const hasWebRtc = (): boolean => typeof RTCPeerConnection !== 'undefined';
-
 /** {@link Channel.binding}: the DTLS fingerprints of both ends, in an order that both agree on. */
 export function dtlsBindingOf(connection: RTCPeerConnection | null): string {
   const descriptions = [connection?.localDescription, connection?.remoteDescription];

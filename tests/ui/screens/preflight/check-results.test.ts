@@ -56,6 +56,12 @@ describe('a device', () => {
     ['Secure context', { secure: false }, 'unknown', /HTTPS/],
     ['Server', { server: { answerMs: null, stun: false, turn: false } }, 'fail', /hotspot/],
     [
+      'Server',
+      { server: { answerMs: null, areSocketsBlocked: true, stun: false, turn: false } },
+      'fail',
+      /let it pass WebSockets/,
+    ],
+    [
       'WebRTC',
       { ice: { webRtc: false, kinds: [], named: false, openMs: null } },
       'unknown',

@@ -31,7 +31,7 @@ export interface ChannelAttempt extends Channel {
 }
 
 export interface WebRtcDriver {
-  /** Whether the browser has WebRTC. Some have it switched off. */
+  /** Whether the browser has WebRTC. Some have it switched off, or blocked. Start no attempt without it. */
   isAvailable(): boolean;
   start(options: ChannelAttemptOptions, events: ChannelAttemptEvents): ChannelAttempt;
 }

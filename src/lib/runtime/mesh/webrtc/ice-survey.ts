@@ -1,4 +1,5 @@
 /** Tests what this browser's WebRTC can do here, without another device. */
+import { hasWebRtc } from './webrtc-support.ts';
 
 /** The type of an ICE address. `host`: the device's own. `srflx`: found by a STUN server. `relay`: at a TURN server. */
 export type IceCandidateKind = 'host' | 'srflx' | 'relay';
@@ -34,8 +35,8 @@ export async function surveyIceAddresses(
       };
     });
     end.createDataChannel('survey');
-    await end.setLocalDescription(await end.createOffer());
-    await withinMs(gathered, surveyMs);
+    const offered = end.createOffer().then((offer) => end.setLocalDescription(offer));
+    await withinMs(Promise.all([offered, gathered]), surveyMs);
   });
   return {
     webRtc,
@@ -64,7 +65,7 @@ async function withEnds<const T extends readonly RTCConfiguration[]>(
   configurations: T,
   work: (ends: Ends<T>) => Promise<void>,
 ): Promise<boolean> {
-  if (typeof RTCPeerConnection === 'undefined') return false;
+  if (!hasWebRtc()) return false;
   const ends: RTCPeerConnection[] = [];
   try {
     for (const configuration of configurations) ends.push(new RTCPeerConnection(configuration));
@@ -79,7 +80,7 @@ async function withEnds<const T extends readonly RTCConfiguration[]>(
 
 /** Ignores candidates that cannot be used. */
 async function add(end: RTCPeerConnection, candidate: RTCIceCandidate | null): Promise<void> {
-  await end.addIceCandidate(candidate ?? undefined).catch(() => undefined);
+  await Promise.allSettled([end.addIceCandidate(candidate ?? undefined)]);
 }
 
 /** Opens a data channel between the two connections. Resolves to the time that this took, in ms. */

@@ -7,10 +7,10 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 import { isDialer, type Channel, type ChannelSource } from '../channel.ts';
-import { hasWebRtc } from '../rtc-connection.ts';
 import { meshLimits } from '../limits.ts';
 import { OfferRateLimiter } from './offer-rate-limiter.ts';
 import type { PeerCall } from './peerjs-call.ts';
+import { hasWebRtc } from './webrtc-support.ts';
 import { parseNegotiationStep, type NegotiationStep, type MeshSignaling } from '../signaling.ts';
 
 /** The interface through which the mesh makes and receives PeerJS calls. */

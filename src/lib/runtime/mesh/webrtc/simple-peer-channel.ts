@@ -5,7 +5,7 @@
 import SimplePeer from 'simple-peer';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { ChannelInbox } from '../channel.ts';
-import { dtlsBindingOf, hasWebRtc, countIceResponses, watchIcePath } from '../rtc-connection.ts';
+import { dtlsBindingOf, countIceResponses, watchIcePath } from '../rtc-connection.ts';
 import { meshLimits } from '../limits.ts';
 import type { NegotiationStep } from '../signaling.ts';
 import type { LinkPath } from '../transport.ts';
@@ -15,6 +15,7 @@ import type {
   ChannelAttemptOptions,
   WebRtcDriver,
 } from './channel-attempt.ts';
+import { hasWebRtc } from './webrtc-support.ts';
 
 export const simplePeerWebRtc: WebRtcDriver = {
   isAvailable: hasWebRtc,

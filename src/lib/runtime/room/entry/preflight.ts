@@ -24,6 +24,8 @@ export interface PreflightResults {
 export interface ServerCheckResult {
   /** From opening the connection to the server's first message, in ms; `null`: it did not answer. */
   readonly answerMs: number | null;
+  /** Set if it answers plain requests, although its WebSocket does not. */
+  readonly areSocketsBlocked?: boolean;
   readonly stun: boolean;
   /** Whether the members of a room get a TURN server. It cannot be tested from outside. */
   readonly turn: boolean;
@@ -46,9 +48,16 @@ export interface DiskCheckResult {
 const serverMs = 5_000;
 const clockMs = 2_000;
 
-/** Reports all results so far, after each test. `url`: address of the signaling server. */
+interface CheckedServer {
+  /** The address of its WebSocket. */
+  readonly url: string;
+  /** Whether it answers a plain request. */
+  isUp(): Promise<boolean>;
+}
+
+/** Reports all results so far, after each test. */
 export async function runPreflight(
-  url: string,
+  server: CheckedServer,
   emit: (findings: PreflightResults) => void,
 ): Promise<void> {
   let found: PreflightResults = {
@@ -63,8 +72,9 @@ export async function runPreflight(
   const add = (more: Partial<PreflightResults>): void => emit((found = { ...found, ...more }));
   add({});
   const network = async (): Promise<void> => {
-    const { finding, iceServers } = await tryServer(url);
-    add({ server: finding });
+    const { finding, iceServers } = await tryServer(server.url);
+    const areSocketsBlocked = finding.answerMs === null && (await server.isUp());
+    add({ server: { ...finding, areSocketsBlocked } });
     add({ ice: await surveyIce(iceServers) });
   };
   const disk = async (): Promise<void> => add({ disk: await findDisk() });

@@ -10,6 +10,7 @@ import * as v from 'valibot';
 import { lanAddressSchema, type LanAddress } from '#signaling/rules/lan-address.ts';
 import { parseRoomCode } from '#signaling/rules/messages.ts';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
+import { delay } from '#runtime/platform/clock.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 
 type Page = Pick<PagePlatform, 'href' | 'fetch'>;
@@ -124,6 +125,15 @@ export async function fetchLanAddresses(
   const addresses = listed.filter((address) => v.is(lanAddressSchema, address));
   // If the port differs from the page's, there is a proxy, and only the proxy knows the right address.
   return addresses.filter(({ url }) => new URL(url).port === here.port);
+}
+
+/** {@link isOwnServerUp} waits this long, in ms. */
+const ownServerAnswerMsMax = 3_000;
+
+/** Whether the page's own Synod server answers a plain request now. That says nothing about its WebSocket. */
+export async function isOwnServerUp(page: Page & Pick<PagePlatform, 'clock'>): Promise<boolean> {
+  const late = delay(page.clock, ownServerAnswerMsMax);
+  return Array.isArray(await Promise.race([fetchLanAddresses(page), late]));
 }
 
 /** This page's URL, with its origin replaced by one of the server's LAN addresses. */

@@ -1,16 +1,19 @@
 <script lang="ts">
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import EntryProblem from './EntryProblem.svelte';
   import NameForm from './NameForm.svelte';
 
   /** The page on which a guest types a name to join a room. It fits above the keyboard of a phone. */
   interface Props {
     readonly room: string;
     readonly problem: string;
+    /** Whether the check of the device can say more about `problem`. */
+    readonly offersCheck: boolean;
     readonly busy: boolean;
     readonly onJoin: (name: string) => void;
   }
-  const { room, problem, busy, onJoin }: Props = $props();
+  const { room, problem, offersCheck, busy, onJoin }: Props = $props();
 </script>
 
 <Page title="Join {room}" section="rooms">
@@ -18,7 +21,9 @@
     <div class="stack loose">
       <h1><Text value={room} /></h1>
       <NameForm id="guest" button={busy ? 'Joining…' : 'Join'} {busy} isPage onName={onJoin} />
-      {#if problem !== ''}<p class="tone-fail" role="alert"><Text value={problem} /></p>{/if}
+      {#if problem !== ''}
+        <p class="tone-fail" role="alert"><EntryProblem text={problem} {offersCheck} /></p>
+      {/if}
     </div>
   {/snippet}
 </Page>

@@ -9,6 +9,7 @@
   import ActionCard from './ActionCard.svelte';
   import DemoCards from './DemoCards.svelte';
   import { hiddenTabsSleep } from './demos.ts';
+  import EntryProblem from './EntryProblem.svelte';
   import RoomCodeForm from './RoomCodeForm.svelte';
   import NameForm from './NameForm.svelte';
   import RoomsExtras from './RoomsExtras.svelte';
@@ -24,6 +25,8 @@
     readonly rendezvous: RendezvousView | null;
     /** Why the last attempt to start or join a room failed; empty if it did not. */
     readonly problem: string;
+    /** Whether the check of the device can say more about `problem`. */
+    readonly offersCheck: boolean;
     /** Whether an attempt to start or join a room is in progress. */
     readonly busy: boolean;
     /** What the user has already chosen for the new room on another page. */
@@ -31,8 +34,17 @@
     /** The id of the section that the URL points to; empty if there is none. */
     readonly anchor: string;
   }
-  const { actions, offers, seatVersionProblem, rendezvous, problem, busy, brings, anchor }: Props =
-    $props();
+  const {
+    actions,
+    offers,
+    seatVersionProblem,
+    rendezvous,
+    problem,
+    offersCheck,
+    busy,
+    brings,
+    anchor,
+  }: Props = $props();
 
   const startLabels = {
     nothing: 'Guests scan a code, and bots fill the free seats.',
@@ -66,7 +78,7 @@
     <div class="stack">
       {#if problem !== ''}
         <p class="problem row wash-fail" role="alert">
-          <Icon name="warning" /><Text value={problem} />
+          <Icon name="warning" /><EntryProblem text={problem} {offersCheck} />
         </p>
       {/if}
 

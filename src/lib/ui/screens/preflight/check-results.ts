@@ -6,7 +6,7 @@ import type {
 } from '#runtime/room/entry/preflight.ts';
 import type { IceSurvey } from '#runtime/mesh/webrtc/ice-survey.ts';
 import type { LinkTone } from '#ui/screens/lobby/link-quality.ts';
-import { noStorageNotice } from '#ui/base/kit/text/notices.ts';
+import { blockedSocketsText, noStorageNotice } from '#ui/base/kit/text/notices.ts';
 
 export interface PreflightCheckView {
   readonly title: string;
@@ -65,10 +65,16 @@ function secureContextResult(secure: boolean): CheckResult {
   return fair(text, 'Serve the page over HTTPS.');
 }
 
-function serverResult({ answerMs }: ServerCheckResult): CheckResult {
+function serverResult({ answerMs, areSocketsBlocked }: ServerCheckResult): CheckResult {
   if (answerMs !== null) {
     return good(
       `Answers in ${Math.round(answerMs)} ms. It relays for pairs without a direct link.`,
+    );
+  }
+  if (areSocketsBlocked) {
+    return bad(
+      blockedSocketsText,
+      'Try another network, such as a phone’s hotspot. If the proxy is yours, let it pass WebSockets. The demos work without them.',
     );
   }
   return bad(

@@ -1,6 +1,6 @@
 /** The state of the preflight page. */
 import { runPreflight, type PreflightResults } from '#runtime/room/entry/preflight.ts';
-import { signalUrl } from '#ui/base/addresses/addresses.ts';
+import { isOwnServerUp, signalUrl } from '#ui/base/addresses/addresses.ts';
 import { preflightChecksOf, preflightSummary } from './check-results.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
 
@@ -19,7 +19,11 @@ export class DeviceCheck {
   async run(): Promise<void> {
     if (this.running) return;
     this.running = true;
-    await runPreflight(signalUrl(browserPagePlatform), (findings) => (this.#findings = findings));
+    const server = {
+      url: signalUrl(browserPagePlatform),
+      isUp: () => isOwnServerUp(browserPagePlatform),
+    };
+    await runPreflight(server, (findings) => (this.#findings = findings));
     this.running = false;
   }
 }

@@ -8,6 +8,10 @@ export const noStorageNotice = {
     'Allow cookies and site data for this page in the browser’s settings, or leave the private window. Then reload the page.',
 } as const;
 
+/** The likely cause if the page's own server answers requests, but no WebSocket to it opens. */
+export const blockedSocketsText =
+  'The site answers, but its WebSocket does not. A proxy or firewall probably blocks WebSockets, and a room with other devices needs them.';
+
 /** A seat whose key and log are in this browser, and that no tab uses now. */
 export interface SeatOfferView {
   readonly id: MemberId;

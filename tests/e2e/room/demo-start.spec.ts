@@ -22,6 +22,8 @@ test('without WebSockets, a room names the cause, the check agrees, and a demo r
   await page.getByLabel('Your name').fill('Ana');
   await press(buttonNamed(page, 'Start a room'));
   await expect(page.getByRole('alert')).toContainText(cause);
+  await expect(page.getByRole('alert')).toBeInViewport();
+  await expect(buttonNamed(page, demoButtons.raft.label)).toBeEnabled();
   await expectAccessible(page);
   await press(page.getByRole('alert').getByRole('link', { name: 'Check this device' }));
   await expect(page.getByRole('listitem').filter({ hasText: 'Server: fails' })).toContainText(
@@ -58,6 +60,15 @@ for (const [how, replacePage] of [
     await waitForFirstCommit(page);
   });
 }
+
+test('if the demo’s own address cancels that replacement, bots take the seats', async ({
+  page,
+}) => {
+  await page.addInitScript(() => (window.open = () => window));
+  await page.goto('/');
+  await runDemo(page, 'raft', 1);
+  await waitForFirstCommit(page);
+});
 
 test.describe('the note about a blocked script', () => {
   const noteOn = (page: Page) => page.getByText('a proxy or an extension has probably changed');

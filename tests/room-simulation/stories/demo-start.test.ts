@@ -116,6 +116,8 @@ describe('the first tab of a demo', () => {
       await room.pass(3_000);
       ana.tab.close('killed');
       await expectOnScreens(room, [ben], missesOpener, true);
+      // Until its link times out, the lobby offers the first tab a seat.
+      await room.pass(30_000);
       expect(viewOf(ben).header.facilitator).toBe(true);
       appOf(ben).tabs.showLobby();
       expect(appOf(ben).tabs.skipsLobbyOf).toBeNull();

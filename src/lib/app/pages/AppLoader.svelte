@@ -54,10 +54,7 @@
   // Leaving the room's page also leaves the room, so that no replica keeps running unseen.
   afterNavigate(({ from, to }) => {
     const givesUpDemo = isDemoStart(from?.route.id) && !isDemoStart(to?.route.id);
-    // A room that still waits for its server would keep every demo from starting.
-    const givesUpWaiting = app?.waitsForOwnServer && !isDemoStart(to?.route.id);
-    const leaves = isRoom(from?.route.id) || givesUpDemo || givesUpWaiting;
-    if (leaves && !isRoom(to?.route.id)) void app?.goHome();
+    if ((isRoom(from?.route.id) || givesUpDemo) && !isRoom(to?.route.id)) void app?.goHome();
   });
 </script>
 

@@ -172,6 +172,8 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     onOpen: OnOpen | null = null,
     use: 'for guests' | 'for this browser' = 'for guests',
   ): Promise<void> {
+    // An earlier room may wait for the server for ever, and must not keep this one from opening.
+    if (this.waitsForOwnServer && !this.#currentRoom) this.#leave('it could not enter');
     return this.#enterFromOutside(async () => {
       this.problem = '';
       if (use === 'for this browser') await this.rendezvous.allowWithoutServer();

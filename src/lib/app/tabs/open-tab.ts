@@ -38,7 +38,8 @@ export function openTab(): OpenedTab {
   answerPings(openBroadcastChannel, ticket);
   // Do not pass `noopener`: `window.open` would then always return `null`, which looks like a blocked pop-up.
   const tab = window.open(`#/tabs/${ticket}`, '_blank');
-  if (!tab) return { ticket, isBlocked: true };
+  // A browser inside an app may return this window, and begin to load the address here.
+  if (!tab || tab === window) return { ticket, isBlocked: true };
   tab.opener = null;
   return { ticket, isBlocked: false, window: tab };
 }

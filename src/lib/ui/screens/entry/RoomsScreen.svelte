@@ -25,7 +25,7 @@
     readonly rendezvous: RendezvousView | null;
     /** Why the last attempt to start or join a room failed; empty if it did not. */
     readonly problem: string;
-    /** Whether the check of the device can say more about `problem`. */
+    /** Whether a room waits for the page's own server. The check of the device can then say more about `problem`. */
     readonly offersCheck: boolean;
     /** Whether an attempt to start or join a room is in progress. */
     readonly busy: boolean;
@@ -58,6 +58,12 @@
    */
   const areDemosFirst = $derived(brings === 'nothing' && !hiddenTabsSleep.current);
 
+  /** A demo needs no server, so it may start while a room waits for one. */
+  const areDemosBusy = $derived(busy && !offersCheck);
+
+  /** The button that led to the problem may be far below it. */
+  const scrollIntoView = (element: Element): void => element.scrollIntoView({ block: 'nearest' });
+
   /** The saved run whose player replaces this page, or `null`. */
   let saved = $state.raw<SavedRoom | null>(null);
 </script>
@@ -77,12 +83,12 @@
   >
     <div class="stack">
       {#if problem !== ''}
-        <p class="problem row wash-fail" role="alert">
+        <p class="problem row wash-fail" role="alert" {@attach scrollIntoView}>
           <Icon name="warning" /><EntryProblem text={problem} {offersCheck} />
         </p>
       {/if}
 
-      {#if areDemosFirst}<DemoCards actions={actions.demos} {busy} />{/if}
+      {#if areDemosFirst}<DemoCards actions={actions.demos} busy={areDemosBusy} />{/if}
       <div class="across">
         <ActionCard icon="groups" title="With other people" text={startLabels[brings]}>
           <NameForm id="starter" button="Start a room" {busy} onName={actions.start} />
@@ -91,7 +97,7 @@
           <RoomCodeForm onFollow={actions.follow} />
         </ActionCard>
       </div>
-      {#if !areDemosFirst}<DemoCards actions={actions.demos} {busy} />{/if}
+      {#if !areDemosFirst}<DemoCards actions={actions.demos} busy={areDemosBusy} />{/if}
 
       <RoomsExtras
         {anchor}
@@ -136,6 +142,7 @@
     padding: var(--s3) var(--s4);
     border-radius: var(--radius);
     font-weight: var(--semibold);
+    scroll-margin-block: var(--s4);
   }
 
   @media (--narrow) {

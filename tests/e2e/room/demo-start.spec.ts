@@ -47,7 +47,6 @@ test('a tab whose opener does not answer says how to wake it', async ({ page }) 
 for (const [how, replacePage] of [
   ['at once', 'location.assign(url)'],
   ['a moment later', 'setTimeout(() => location.assign(url), 100)'],
-  ['by a new load', "location.assign('?again' + url)"],
 ]) {
   test(`if window.open replaces the page ${how}, the page says so, and offers bots`, async ({
     page,

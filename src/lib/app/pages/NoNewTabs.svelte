@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { demos } from '#ui/screens/entry/demos.ts';
@@ -8,8 +7,6 @@
 
   /** What a tab shows after `window.open` has replaced its page, and has opened no tab. */
   const appContext = getAppContext();
-  // Give up the demo that the press may have begun: it would wait for tabs that never come.
-  onMount(() => void appContext.ready.then((app) => app.goHome()));
 </script>
 
 <Page

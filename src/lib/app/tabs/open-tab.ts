@@ -13,8 +13,8 @@ export interface OpenedTab {
 /** The storage key of the ticket. A new tab inherits its opener's storage, and so can tell that a button opened it. */
 export const ticketKey = 'synod-ticket';
 
-/** The window's name keeps about ten tickets. */
-const nameLengthMax = 440;
+/** The storage key by which a page tells the next page of its tab that it has made `ticket`. */
+const madeKeyOf = (ticket: string): string => `synod-made/${ticket}`;
 
 /** The name of the channel on which the tab with `ticket` pings its opener. */
 export const pingChannelOf = (ticket: string): string => `synod-opener/${ticket}`;
@@ -25,16 +25,15 @@ export function answerPings(openChannel: PagePlatform['openChannel'], ticket: st
   if (channel) channel.onmessage = () => channel.postMessage('pong');
 }
 
-/** Whether this tab made `ticket`. If the ticket is also in its address, `window.open` has replaced the page. */
-export const isOwnTicket = (ticket: string): boolean =>
-  ticket !== '' && window.name.split(' ').includes(ticket);
+/** Whether an earlier page of this tab made `ticket`. If it is in the address, `window.open` has replaced that page. */
+export const isOwnTicket = (ticket: string): boolean => tabStorage.get(madeKeyOf(ticket)) !== null;
 
 /** Opens a tab with a new ticket. Call it during a user gesture, or the browser blocks the pop-up. */
 export function openTab(): OpenedTab {
   const ticket = crypto.getRandomValues(new Uint32Array(4)).join('-');
   tabStorage.set(ticketKey, ticket);
-  // The name outlasts a page, as the storage does. But a new tab does not inherit it.
-  window.name = `${window.name} ${ticket}`.slice(-nameLengthMax);
+  // Store this only when the page ends, so that the new tab cannot inherit it. The router reloads for a foreign address.
+  addEventListener('pagehide', () => tabStorage.set(madeKeyOf(ticket), 'yes'));
   answerPings(openBroadcastChannel, ticket);
   // Do not pass `noopener`: `window.open` would then always return `null`, which looks like a blocked pop-up.
   const tab = window.open(`#/tabs/${ticket}`, '_blank');

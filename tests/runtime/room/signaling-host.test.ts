@@ -105,6 +105,20 @@ test('[T8] a flood of signals cuts nobody off, and calling again refills no budg
   expect(again?.received.map(({ type }) => type)).toEqual(['welcome']);
 });
 
+test('[T8] a flood of signals does not keep out the signals of others', () => {
+  const call = host();
+  const anas = call(1);
+  const bens = call(2);
+  const eves = call(3);
+  anas?.enter(ana);
+  bens?.enter(ben);
+  eves?.enter(eve);
+  const signal = { type: 'signal', to: ben.member.id, data: 'x'.repeat(1_000) };
+  for (let i = 0; i < 1_000; i += 1) eves?.sendToHost(signal);
+  anas?.sendToHost(signal);
+  expect(bens?.received.at(-1)).toMatchObject({ type: 'signal', from: ana.member.id });
+});
+
 test('a tab of another version is told so, as at a server', () => {
   const call = host();
   call(1)?.enter(ana);

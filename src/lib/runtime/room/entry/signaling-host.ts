@@ -36,6 +36,7 @@ import {
   type TokenBucket,
 } from '#signaling/rules/token-bucket.ts';
 import type { ConnectionId, SignalingRoom } from '#signaling/rules/room-state.ts';
+import { BufferShares } from '#runtime/mesh/buffer-shares.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import type { PeerCall } from '#runtime/mesh/webrtc/peerjs-call.ts';
 import type { PeerServerConnection } from '#runtime/mesh/webrtc/peer-server-connection.ts';
@@ -58,8 +59,11 @@ const callsPerSlotMax = 3;
  * RTCPeerConnection, and Chromium refuses a page's 500th.
  */
 export const callRatePerPeerSlot = { burst: 6, perSecond: 0.2 } as const;
-/** Signals are dropped while their receiver has more bytes than this buffered, so a flood cannot disconnect it. */
-const signalBytesMax = 262_144;
+/**
+ * The most bytes of one slot's signals that are buffered for a receiver; more are dropped. So a flood neither keeps out
+ * the signals of others nor, even from all slots, disconnects the receiver. An honest signal only asks for a dial.
+ */
+const signalWindowBytes = 8_192;
 /** A tab is disconnected when more bytes than this are buffered for it, because it has stopped reading. */
 const bufferedBytesMax = 1_048_576;
 
@@ -77,11 +81,12 @@ interface Client {
   /** A fresh nonce for each client, so that a proof of a key cannot be replayed. */
   readonly nonce: string;
   send(text: string): void;
-  /** How many bytes are buffered for this client. */
-  waitingBytes(): number;
+  /** Sends a signal from the slot `from`, unless that slot's window is full. */
+  forward(text: string, from: number): void;
   end(code: number, why: string): void;
 }
 
+type ClientEnds = Pick<Client, 'send' | 'forward' | 'end'>;
 type Entry = Extract<MessageToServer, { type: 'join' | 'resume' }>;
 type DistributiveOmit<E, Keys extends PropertyKey> = E extends unknown ? Omit<E, Keys> : never;
 /** An event without its room, time and connection. */
@@ -111,9 +116,11 @@ export class SignalingHost {
 
   /** This tab's own connection to the signaling server, from `slot`. */
   open(slot: number, events: SignalingConnectionEvents): SignalingConnection {
+    const send = (text: string): void =>
+      queueMicrotask(() => this.#clients.has(id) && events.onMessage(text));
     const id = this.#accept(slot, {
-      send: (text) => queueMicrotask(() => this.#clients.has(id) && events.onMessage(text)),
-      waitingBytes: () => 0,
+      send,
+      forward: send,
       end: (code, why) => events.onClose(code, why),
     });
     return {
@@ -163,14 +170,7 @@ export class SignalingHost {
     call.watch({
       opened: () => {
         clock.clear(timer);
-        const id = this.#accept(slot, {
-          send: (text) => {
-            if (call.bufferedAmount > bufferedBytesMax) call.fail('it reads no more');
-            else call.send(utf8ToBytes(text) as Uint8Array<ArrayBuffer>);
-          },
-          waitingBytes: () => call.bufferedAmount,
-          end: () => call.close(),
-        });
+        const id = this.#accept(slot, endsOf(call));
         call.onMessage((bytes) => this.#onText(id, new TextDecoder().decode(bytes)));
         call.onClose(() => this.#depart(id));
       },
@@ -179,7 +179,7 @@ export class SignalingHost {
     });
   }
 
-  #accept(slot: number, ends: Pick<Client, 'send' | 'waitingBytes' | 'end'>): ConnectionId {
+  #accept(slot: number, ends: ClientEnds): ConnectionId {
     const id = `tab.${++this.#opened}`;
     const nonce = bytesToHex(randomBytes(16));
     this.#clients.set(id, { slot, nonce, ...ends });
@@ -206,7 +206,7 @@ export class SignalingHost {
     if (message === null) return this.#refuse(id, 'bad-message');
     if (message.type === 'create') this.#refuse(id, 'not-allowed');
     else if (message.type === 'join' || message.type === 'resume') this.#admit(id, client, message);
-    else if (message.type === 'signal') this.#forwardSignal(id, message);
+    else if (message.type === 'signal') this.#forwardSignal(id, client, message);
     else if (message.type === 'policy') this.#onPolicy(id, client, message.policy);
     else if (message.type === 'ping') this.#sendTo(id, { type: 'pong' });
     else this.#step(id, message);
@@ -257,6 +257,7 @@ export class SignalingHost {
   /** Passes a signal from one member to another, for example a request to dial. */
   #forwardSignal(
     id: ConnectionId,
+    { slot }: Client,
     { to, data }: Extract<MessageToServer, { type: 'signal' }>,
   ): void {
     const room = this.#room;
@@ -265,9 +266,8 @@ export class SignalingHost {
     if (from === undefined || !receiver) {
       return this.#sendTo(id, { type: 'error', error: 'not-there', about: to });
     }
-    const waitingBytes = this.#clients.get(receiver.connection)?.waitingBytes() ?? 0;
-    if (waitingBytes > signalBytesMax) return;
-    this.#sendTo(receiver.connection, { type: 'signal', from, data });
+    const signal: MessageToTab = { type: 'signal', from, data };
+    this.#clients.get(receiver.connection)?.forward(JSON.stringify(signal), slot);
   }
 
   #step(connection: ConnectionId, partial: PartialEvent): void {
@@ -296,6 +296,24 @@ export class SignalingHost {
   #sendTo(to: ConnectionId, message: MessageToTab): void {
     this.#clients.get(to)?.send(JSON.stringify(message));
   }
+}
+
+/** How the host writes to the tab at the other end of `call`. */
+function endsOf(call: PeerCall): ClientEnds {
+  const shares = new BufferShares<number | 'host'>(() => call.bufferedAmount);
+  const write = (bytes: Uint8Array, from: number | 'host'): void => {
+    if (call.bufferedAmount > bufferedBytesMax) return call.fail('it reads no more');
+    shares.add(from, bytes.byteLength);
+    call.send(bytes as Uint8Array<ArrayBuffer>);
+  };
+  return {
+    send: (text) => write(utf8ToBytes(text), 'host'),
+    forward: (text, from) => {
+      const bytes = utf8ToBytes(text);
+      if (shares.bytesOf(from) + bytes.byteLength <= signalWindowBytes) write(bytes, from);
+    },
+    end: () => call.close(),
+  };
 }
 
 /** The slot of a caller in its room; 0 for the signaling host, and for ids without a slot. */

@@ -44,34 +44,24 @@ describe('sending', () => {
     expect(channel.sent).toHaveLength(1);
   });
 
-  test('a second trace waits until the channel is empty', () => {
-    link.send([sectionOfKind('trace', patternBytes(10, 0))]);
+  test('a trace waits while earlier ones fill its window, and others overtake it', () => {
+    link.send([sectionOfKind('trace', patternBytes(meshLimits.laneWindowBytes.trace, 0))]);
     expect(link.send([sectionOfKind('trace', patternBytes(10, 1))])).toBe('backpressure');
     expect(channel.sent).toHaveLength(1);
-    expect(channel.threshold).toBe(0);
     link.send([sectionOfKind('consensus', patternBytes(10, 2))]);
     link.send([sectionOfKind('room', patternBytes(10, 3))]);
     channel.drain();
     expect(kindsSent()).toEqual([4, 1, 0, 4]);
   });
 
-  test('room goes before consensus and consensus before traces, whatever the order of sending', () => {
-    for (let i = 0; i < 20; i++) link.send([sectionOfKind('consensus', patternBytes(16_000, 0))]);
-    const direct = channel.sent.length;
-    link.send([
-      sectionOfKind('trace', patternBytes(10, 1)),
-      sectionOfKind('request', patternBytes(10, 0)),
-    ]);
-    link.send([sectionOfKind('room', patternBytes(10, 0))]);
-    while (channel.bufferedAmount > 0) channel.drain();
-    const waited = kindsSent().slice(direct);
-    expect(waited[0]).toBe(0);
-    expect(waited.at(-1)).toBe(4);
-    expect(waited.at(-2)).toBe(2);
+  test('of one send, room goes before consensus and consensus before traces', () => {
+    const kinds = ['trace', 'consensus', 'room'] as const;
+    link.send(kinds.map((kind) => sectionOfKind(kind, patternBytes(10, 0))));
+    expect(kindsSent()).toEqual([0, 1, 4]);
   });
 
   test('a waiting trace does not slow down the sender of consensus', () => {
-    link.send([sectionOfKind('consensus', patternBytes(10, 0))]);
+    link.send([sectionOfKind('trace', patternBytes(meshLimits.laneWindowBytes.trace, 0))]);
     const both = [
       sectionOfKind('consensus', patternBytes(10, 0)),
       sectionOfKind('trace', patternBytes(10, 0)),
@@ -151,10 +141,9 @@ describe('heartbeats', () => {
     expect(channel.sent).toEqual([new Uint8Array([4, 7, 0, 0, 0])]);
   });
 
-  test('a ping is not added to a full channel', () => {
-    channel.bufferedAmount = meshLimits.channelBytesMax;
-    channel.inbox.receive(new Uint8Array([3, 7, 0, 0, 0]));
-    expect(channel.sent).toEqual([]);
+  test('pongs do not pile up in a channel that sends nothing', () => {
+    for (let i = 0; i < 1_000; i++) channel.inbox.receive(new Uint8Array([3, 7, 0, 0, 0]));
+    expect(channel.bufferedAmount).toBeLessThan(meshLimits.laneWindowBytes.control + 5);
   });
 });
 

@@ -40,4 +40,10 @@ export class ManualChannel implements Channel {
     this.bufferedAmount = 0;
     this.drained();
   }
+  /** Sends all but `bytes`. Like a browser, it reports that only if the buffer falls to the threshold. */
+  drainTo(bytes: number): void {
+    const wasAbove = this.bufferedAmount > this.threshold;
+    this.bufferedAmount = bytes;
+    if (wasAbove && bytes <= this.threshold) this.drained();
+  }
 }

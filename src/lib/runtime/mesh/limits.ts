@@ -14,15 +14,16 @@ export const meshLimits = {
   unfinishedBytesMax: 12_582_912,
   /** The most sections in one frame: thousands of empty ones would cost the receiver more than the sender. */
   sectionsPerFrameMax: 1_024,
-  /** The most bytes in the channel's own buffer. It is small because urgent frames cannot overtake buffered ones. */
-  channelBytesMax: 262_144,
-  /** The low-water mark: the channel's buffer is refilled below this, so that it never runs empty while frames wait. */
-  channelRefillBytes: 65_536,
+  /**
+   * A lane may send while less than this of its own bytes is in the channel's buffer (outbox.ts). The windows are small,
+   * because no frame can overtake a buffered one. On a saturated link, they are the lanes' shares.
+   */
+  laneWindowBytes: { control: 256, room: 65_536, work: 262_144, carried: 131_072, trace: 12_288 },
   /** `send` returns `backpressure` when a link's queues and its channel together buffer this much. */
   highWaterBytes: 1_048_576,
-  /** The size of a link's send queue. Without a limit, a peer that never reads would fill this page's memory. */
+  /** A lane drops sends while this much waits in it. Otherwise a peer that never reads would fill this page's memory. */
   queueBytesMax: 8_388_608,
-  /** The size of a link's queue of traces. The sender must keep further traces itself. */
+  /** The same for the lane of traces. The sender must keep further traces itself. */
   traceQueueBytesMax: 262_144,
 
   /** The most messages buffered before a receiver is set. An honest peer sends one hello and waits for ours. */

@@ -1,5 +1,5 @@
 /**
- * One link to a member that has proved its key, over one channel. It sends urgent frames first and watches the
+ * One link to a member that has proved its key, over one channel. It sends frames in lanes and watches the
  * heartbeats. It notices when the other side is silent or gone, and when only this page itself has slept.
  */
 import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
@@ -14,7 +14,7 @@ import {
 } from './framing.ts';
 import type { MeshMember } from './hello.ts';
 import { meshLimits } from './limits.ts';
-import { priorityLaneOf, priorityLanes, LinkOutbox, type PriorityLane } from './outbox.ts';
+import { laneOfKind, LinkOutbox, sectionLanes, type SectionLane } from './outbox.ts';
 import { LivenessProbe } from './liveness-probe.ts';
 import { RoundTripMeter } from './round-trip.ts';
 import type { LinkMeter, FrameSection, SendOutcome } from './transport.ts';
@@ -158,7 +158,7 @@ export class PeerLink {
     return this.#state !== 'ended' && this.#outbox.idle;
   }
 
-  /** Sends `sections` by priority. If no frames are queued, they go to the channel synchronously. */
+  /** Sends each section in its lane. If that lane's window is open, it goes to the channel synchronously. */
   send(sections: readonly FrameSection[]): SendOutcome {
     if (this.#state === 'ended') return 'no-link';
     if (sections.some(({ bytes }) => bytes.byteLength > meshLimits.sectionBytesMax)) {
@@ -167,7 +167,7 @@ export class PeerLink {
     }
     this.#sentAt = this.clock.now();
     let outcome: SendOutcome = 'queued';
-    for (const lane of priorityLanes) {
+    for (const lane of sectionLanes) {
       const mine = only(sections, lane);
       if (mine.length === 0) continue;
       const answer = this.#outbox.push(lane, packSections(mine));
@@ -332,8 +332,8 @@ export class PeerLink {
 }
 
 /** The sections that belong to `lane`. Returns the same array if all do, which is the usual case. */
-function only(sections: readonly FrameSection[], lane: PriorityLane): readonly FrameSection[] {
-  const belongs = ({ kind }: FrameSection): boolean => priorityLaneOf(kind) === lane;
+function only(sections: readonly FrameSection[], lane: SectionLane): readonly FrameSection[] {
+  const belongs = ({ kind }: FrameSection): boolean => laneOfKind[kind] === lane;
   return sections.every(belongs) ? sections : sections.filter(belongs);
 }
 

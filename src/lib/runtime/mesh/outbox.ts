@@ -1,53 +1,43 @@
 /**
- * The send queue of one channel. It keeps the channel's buffer small, so that urgent frames can overtake the rest. A
- * trace is sent only when that buffer is empty.
+ * The send queues of one channel, with a sliding window for each lane, like the streams of HTTP/2. A lane may send while
+ * less than its window of its own bytes is in the channel's buffer. The buffer is FIFO. So each lane gets a share of the
+ * channel however busy the others are, and no frame waits behind more than the windows of the other lanes.
  */
+import { BufferShares } from './buffer-shares.ts';
+import { ByteQueue } from './byte-queue.ts';
 import type { Channel } from './channel.ts';
 import type { Bytes } from './framing.ts';
 import { meshLimits } from './limits.ts';
 import type { FrameSectionKind, SendOutcome } from './transport.ts';
 
-/** The send queues of a link, the most urgent first. Each lane keeps the order of its frames. */
-export const priorityLanes = ['room', 'work', 'trace'] as const;
-export type PriorityLane = (typeof priorityLanes)[number];
+/** The lanes for sections. If several may send at once, they do so in this order. Each keeps the order of its frames. */
+export const sectionLanes = ['room', 'work', 'carried', 'trace'] as const;
+export type SectionLane = (typeof sectionLanes)[number];
 
-export function priorityLaneOf(kind: FrameSectionKind): PriorityLane {
-  if (kind === 'room') return 'room';
-  return kind === 'trace' || kind === 'relayedTrace' ? 'trace' : 'work';
-}
+export const laneOfKind: Readonly<Record<FrameSectionKind, SectionLane>> = {
+  room: 'room',
+  consensus: 'work',
+  request: 'work',
+  reply: 'work',
+  relayed: 'work',
+  carried: 'carried',
+  trace: 'trace',
+  relayedTrace: 'trace',
+};
 
-/** A FIFO queue that removes its head without moving the rest. */
-class Queue {
-  #frames: Bytes[] = [];
-  #head = 0;
-  bytes = 0;
-
-  get head(): Bytes | undefined {
-    return this.#frames[this.#head];
-  }
-
-  push(frame: Bytes): void {
-    this.#frames.push(frame);
-    this.bytes += frame.byteLength;
-  }
-
-  shift(): void {
-    this.bytes -= this.head?.byteLength ?? 0;
-    this.#head++;
-    if (this.#head * 2 < this.#frames.length) return;
-    this.#frames = this.#frames.slice(this.#head);
-    this.#head = 0;
-  }
-}
+/** Pings and pongs have a window too, but no queue. */
+type Lane = SectionLane | 'control';
 
 export class LinkOutbox {
-  #queues: Readonly<Record<PriorityLane, Queue>> = {
-    room: new Queue(),
-    work: new Queue(),
-    trace: new Queue(),
+  readonly #queues: Readonly<Record<SectionLane, ByteQueue<Bytes>>> = {
+    room: new ByteQueue(),
+    work: new ByteQueue(),
+    carried: new ByteQueue(),
+    trace: new ByteQueue(),
   };
+  readonly #shares = new BufferShares<Lane>(() => this.channel.bufferedAmount);
   /** Sum of the bytes of the queues. */
-  #waiting = 0;
+  #waitingBytes = 0;
   sentFrames = 0;
   /** Frames dropped because a queue was full. */
   droppedFrames = 0;
@@ -66,69 +56,64 @@ export class LinkOutbox {
 
   /** Bytes queued here and in the channel. */
   get bufferedBytes(): number {
-    return this.#waiting + this.channel.bufferedAmount;
+    return this.#waitingBytes + this.channel.bufferedAmount;
   }
 
   /** Whether a trace would be sent at once. */
   get idle(): boolean {
-    return this.#waiting === 0 && this.channel.bufferedAmount === 0;
-  }
-
-  /** Sends or queues all of `frames`, or drops them all: part of a section is useless. */
-  push(lane: PriorityLane, frames: readonly Bytes[]): SendOutcome {
-    if (this.#waiting === 0 && frames.length === 1 && this.#mayLeave(lane)) {
-      // The usual case: one frame, nothing before it, straight to the channel.
-      this.#send(frames[0] as Bytes);
-      return this.#outcome();
-    }
-    const queue = this.#queues[lane];
-    const size = frames.reduce((sum, frame) => sum + frame.byteLength, 0);
-    const max = lane === 'trace' ? meshLimits.traceQueueBytesMax : meshLimits.queueBytesMax;
-    if (queue.bytes + size > max) {
-      this.droppedFrames += frames.length;
-      return 'backpressure';
-    }
-    for (const frame of frames) queue.push(frame);
-    this.#waiting += size;
-    this.pump();
-    return lane === 'trace' && queue.bytes > 0 ? 'backpressure' : this.#outcome();
-  }
-
-  /** Sends a control frame, past every queue. Drops it if the channel is full: a late ping is useless. */
-  pushControl(frame: Bytes): void {
-    if (this.channel.bufferedAmount < meshLimits.channelBytesMax) this.#send(frame);
-  }
-
-  #mayLeave(lane: PriorityLane): boolean {
-    const buffered = this.channel.bufferedAmount;
-    return lane === 'trace' ? buffered === 0 : buffered < meshLimits.channelBytesMax;
+    return this.#queues.trace.bytes === 0 && this.#isWindowOpen('trace');
   }
 
   /**
-   * Moves queued frames into the channel, up to its buffer limit. Runs on each drain event, and periodically in case
-   * one is missed.
+   * Sends or queues all of `frames`, or drops them all: part of a section is useless. Their size does not count, or
+   * small sections could keep a large one out for ever.
+   */
+  push(lane: SectionLane, frames: readonly Bytes[]): SendOutcome {
+    const queue = this.#queues[lane];
+    const max = lane === 'trace' ? meshLimits.traceQueueBytesMax : meshLimits.queueBytesMax;
+    if (queue.bytes >= max) {
+      this.droppedFrames += frames.length;
+      return 'backpressure';
+    }
+    for (const frame of frames) {
+      queue.push(frame);
+      this.#waitingBytes += frame.byteLength;
+    }
+    this.pump();
+    const isBehind = lane === 'trace' && queue.bytes > 0;
+    return isBehind || this.bufferedBytes >= meshLimits.highWaterBytes ? 'backpressure' : 'queued';
+  }
+
+  /** Sends a control frame, or drops it if its window is full: a late ping is useless. */
+  pushControl(frame: Bytes): void {
+    if (this.#isWindowOpen('control')) this.#send('control', frame);
+  }
+
+  /**
+   * Moves waiting frames into the channel, as far as their windows allow. Runs on each send and each drain event, and
+   * periodically in case one is missed.
    */
   pump(): void {
-    for (const lane of priorityLanes) {
+    for (const lane of sectionLanes) {
       const queue = this.#queues[lane];
-      while (queue.head !== undefined && this.#mayLeave(lane)) {
+      while (queue.head !== undefined && this.#isWindowOpen(lane)) {
         const frame = queue.head;
         queue.shift();
-        this.#waiting -= frame.byteLength;
-        this.#send(frame);
+        this.#waitingBytes -= frame.byteLength;
+        this.#send(lane, frame);
       }
     }
-    if (this.#waiting === 0) return;
-    const onlyTraces = this.#waiting === this.#queues.trace.bytes;
-    this.channel.notifyBelow(onlyTraces ? 0 : meshLimits.channelRefillBytes);
+    // Refill when half of the buffer has left, so that it does not run empty while frames wait.
+    if (this.#waitingBytes > 0) this.channel.notifyBelow(this.channel.bufferedAmount >>> 1);
   }
 
-  #send(frame: Bytes): void {
+  #isWindowOpen(lane: Lane): boolean {
+    return this.#shares.bytesOf(lane) < meshLimits.laneWindowBytes[lane];
+  }
+
+  #send(lane: Lane, frame: Bytes): void {
     this.sentFrames++;
+    this.#shares.add(lane, frame.byteLength);
     this.channel.send(frame);
-  }
-
-  #outcome(): SendOutcome {
-    return this.bufferedBytes < meshLimits.highWaterBytes ? 'queued' : 'backpressure';
   }
 }

@@ -6,7 +6,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { CloseReason } from './close-reasons.ts';
 
 /**
- * What a section is for decides who receives it, what may go before it and which faults may hit it.
+ * What a section is for decides who receives it, which lane it takes and which faults may hit it.
  *
  * | kind | receiver | faults |
  * |---|---|---|
@@ -108,7 +108,7 @@ export type MeshKind = 'simple-peer' | 'peerjs' | 'loopback' | 'relay' | 'paths'
 export interface MeshTransport {
   readonly kind: MeshKind;
   readonly self: MemberId;
-  /** Sends `sections` in order, in few frames. `trace` and `relayedTrace` wait until nothing else is queued. */
+  /** Sends `sections` in few frames. Those of one lane (outbox.ts) keep their order, and may overtake other lanes. */
   send(to: MemberId, sections: readonly FrameSection[]): SendOutcome;
   /** Whether a trace for `to` would be sent at once. Traces should queue at the sender, not in the link. */
   idle(to: MemberId): boolean;

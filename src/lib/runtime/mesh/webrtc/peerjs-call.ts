@@ -17,7 +17,6 @@ export class PeerCall<P extends MemberId | null = MemberId | null> {
   #inbox = new ChannelInbox();
   #state: 'opening' | 'open' | 'closed' = 'opening';
   #path: LinkPath | null = null;
-  #notifyBelow: number = meshLimits.channelRefillBytes;
   #opened: () => void = () => undefined;
   #failed: (why: string) => void = () => undefined;
   #over: () => void = () => undefined;
@@ -77,7 +76,6 @@ export class PeerCall<P extends MemberId | null = MemberId | null> {
   }
 
   notifyBelow(bytes: number): void {
-    this.#notifyBelow = bytes;
     if (this.#wire !== null) this.#wire.bufferedAmountLowThreshold = bytes;
   }
 
@@ -116,7 +114,6 @@ export class PeerCall<P extends MemberId | null = MemberId | null> {
     if (this.#state !== 'opening') return;
     this.#state = 'open';
     this.#wire = this.#connection.dataChannel;
-    this.#wire.bufferedAmountLowThreshold = this.#notifyBelow;
     this.#wire.addEventListener('bufferedamountlow', () => this.#drained());
     watchIcePath(this.#rtc, (path) => (this.#path = path));
     this.#opened();

@@ -149,7 +149,6 @@ class SimplePeerAttempt implements ChannelAttempt {
     if (this.#wire !== null) return;
     this.#wire = wire;
     wire.binaryType = 'arraybuffer';
-    wire.bufferedAmountLowThreshold = meshLimits.channelRefillBytes;
     wire.onmessage = ({ data }: MessageEvent<unknown>) => {
       // Honest peers send only binary data. Turn a text message into an empty frame, which counts as malformed.
       this.#inbox.receive(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));

@@ -1,7 +1,7 @@
 /**
- * Batches of trace on their way to other screens. A batch leaves only when its link is idle. Until then it waits here,
- * so that no screen misses an election because of a moment's traffic. A link that stays busy gets only the newest batch
- * of each author, now and then: nobody should seem silent because others write.
+ * Batches of trace on their way to other screens. A batch leaves when its link is idle: when it would send a trace at
+ * once. Until then it waits here, so that no screen misses an election because of a moment's traffic. A link that stays
+ * busy gets only the newest batch of each author, now and then: nobody should seem silent because others write.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { MeshTransport, FrameSection } from '#runtime/mesh/transport.ts';

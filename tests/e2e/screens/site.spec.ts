@@ -109,6 +109,9 @@ test('the first page’s cluster loads into its place, loses its leader to a cli
   const cluster = page.getByRole('region', { name: 'A running cluster' });
   const start = page.getByRole('link', { name: /^Start here/ });
   await expect(cluster).toContainText('Starting five replicas');
+  for (const fact of ['Real replicas', 'over WebRTC', 'No server in the consensus']) {
+    await expect(page.getByRole('listitem').filter({ hasText: fact })).toBeInViewport();
+  }
   const before = await start.boundingBox();
   release();
   const state = cluster.getByRole('status');

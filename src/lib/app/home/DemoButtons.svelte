@@ -30,8 +30,8 @@
   <p class="small soft">
     <Text
       value={hiddenTabsSleep.current
-        ? 'One press starts real replicas. Hidden tabs sleep here, so bots take the other seats.'
-        : 'One press starts real replicas. If the browser blocks a tab, a bot takes that seat.'}
+        ? 'Hidden tabs sleep here, so the other replicas are bots in this tab.'
+        : 'If the browser blocks a tab, a bot takes that seat.'}
     />
   </p>
 </section>

@@ -9,6 +9,7 @@
   import DemoButtons from './DemoButtons.svelte';
   import FeaturedScenarios from './FeaturedScenarios.svelte';
   import LearnCard from './LearnCard.svelte';
+  import PeerToPeerFigure from './PeerToPeerFigure.svelte';
 
   /** The home page. Parts that need the protocols' code load after the first paint, into boxes of a fixed size. */
   interface Props {
@@ -29,13 +30,7 @@
         <p class="soft">A playground for distributed consensus</p>
         <h1><span>Crash your replica.</span> <span>Cut it off.</span> <span>Make it lie.</span></h1>
       </hgroup>
-      <p class="claim soft">
-        <Text
-          value="Phones and browser tabs become one small database. Each holds a real copy, and
-          they use Raft, Paxos or PBFT to agree on every change. Break your copy, and watch what
-          the others do."
-        />
-      </p>
+      <div class="claim"><PeerToPeerFigure /></div>
       <div class="demos"><DemoButtons actions={demoActions} /></div>
       <div class="cluster"><ClusterCard /></div>
     </div>
@@ -137,7 +132,6 @@
 
   .claim {
     grid-area: claim;
-    text-wrap: pretty;
   }
 
   .demos {
@@ -176,7 +170,7 @@
     min-height: 302px;
   }
 
-  /* On a phone, the cluster comes before the long sentences, so that the first screen shows it. */
+  /* On a phone, the cluster comes before the sentences, so that the first screen shows it. */
   @media (--narrow) {
     .hero {
       grid-template: 'title' 'cluster' 'claim' 'demos' / minmax(0, 1fr);

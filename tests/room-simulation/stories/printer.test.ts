@@ -189,6 +189,8 @@ describe('a phone that is locked while it prints', () => {
   async function lockDuringPage(room: SimulatedRoom, sleeper: Person, ben: Person): Promise<void> {
     print(sleeper);
     await waitForClientText(room, sleeper, 'Line 2 of 5');
+    // A first line that is still in flight would arrive after the sleep, and begin a new page.
+    await waitFor(room, screenWaitMsMax, () => lastPageOn(room.founder).length > 0);
     sleeper.device.sleep();
     print(ben);
     await waitForClientText(room, ben, 'You wait for the printer');

@@ -51,8 +51,8 @@ class Causes {
   readonly #messages = new Map<TracedStep, Sent>();
   readonly #parents = new Map<TracedStep, TracedStep>();
   readonly #received: ReadonlySet<Sent>;
-  /** The steps of which another replica has received a message. */
-  readonly #confirmed: ReadonlySet<TracedStep>;
+  /** For each step, the names of its messages that another replica has received. */
+  readonly #confirmed = new Map<TracedStep, Set<string>>();
 
   /** @param steps in the order in which each replica took them */
   constructor(steps: readonly TracedStep[]) {
@@ -81,7 +81,9 @@ class Causes {
       }
     }
     this.#received = new Set(this.#messages.values());
-    this.#confirmed = new Set([...this.#received].map(({ step }) => step));
+    for (const { step, message } of this.#received) {
+      this.#confirmed.set(step, (this.#confirmed.get(step) ?? new Set<string>()).add(message.name));
+    }
   }
 
   /** The message of another replica that `step` received. */
@@ -93,9 +95,12 @@ class Causes {
     return this.#received.has(sent);
   }
 
-  /** A proposal needs a receiver that confirms its step. Otherwise a false trace could pass for the leader's. */
+  /**
+   * A proposal needs a receiver that confirms it. Otherwise a false trace could pass for the leader's, by adding a
+   * proposal to the step that sent a real answer.
+   */
   isCredible({ message, step }: Sent): boolean {
-    return message.shape !== 'request' || this.#confirmed.has(step);
+    return message.shape !== 'request' || this.#confirmed.get(step)?.has(message.name) === true;
   }
 
   /** `step`, the step that caused it, and so on. */

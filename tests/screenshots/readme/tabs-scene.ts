@@ -6,7 +6,6 @@ import {
   nameOfTab,
   replicaOnRing,
   runDemo,
-  waitForConviction,
   waitForFirstCommit,
 } from '../../e2e/helpers/demo.ts';
 import { expect } from '../../e2e/helpers/expect.ts';
@@ -16,11 +15,11 @@ import { waitTimeoutMs } from '../../e2e/helpers/timeout.ts';
 import { encodeGif, film, type GifFrame } from './record-gif.ts';
 import type { ReadmeScene } from './scene.ts';
 
-const windowSize = { width: 1100, height: 700 };
+const windowSize = { width: 1200, height: 800 };
 const barHeight = 34;
 const patiently = { timeout: waitTimeoutMs };
 /** How long a viewer gets to read a result, in ms. */
-const readMs = 4_000;
+const readMs = 5_000;
 
 interface Point {
   readonly x: number;
@@ -53,7 +52,7 @@ class Camera {
   async pointAt(target: Locator): Promise<void> {
     await target.hover();
     const box = await target.boundingBox();
-    this.#pointer = box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+    this.#pointer = box && { x: box.x + box.width / 2, y: box.y + 0.7 * box.height };
   }
 
   /** Rests on `target` first, so that a viewer sees what is pressed. */
@@ -99,11 +98,11 @@ async function lieTwice(page: Page, camera: Camera, leader: string): Promise<voi
   await camera.pressSlowly(replicaOnRing(page, leader), 1_500);
   await camera.pressSlowly(buttonNamed(page, 'Lie…'));
   await camera.pressSlowly(buttonNamed(page, 'Start lying'), 2_000);
-  await expect(headline).toContainText(/\w+ has \w+, and \w+ has \w+/, patiently);
+  await expect(headline).toContainText('The copies differ', patiently);
   await page.waitForTimeout(readMs);
 
-  await camera.pressSlowly(buttonNamed(page, 'Try it under PBFT').first());
-  await waitForConviction([page], leader);
+  await camera.pressSlowly(buttonNamed(page, 'Try it under PBFT'));
+  await expect(headline).toContainText(`${leader} is convicted`, patiently);
   await expect(page.getByText(/^What each copy executed/)).toBeVisible(patiently);
   await page.waitForTimeout(readMs);
   expect((await readRoomView(page, 'seats')).filter(isForked)).toEqual([]);

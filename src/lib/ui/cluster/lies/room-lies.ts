@@ -69,7 +69,7 @@ export class RoomLies {
     // Two words are told only once, after their receivers have answered. A page that has just opened may not know that yet.
     const hasWords = forensics.lying.at(-1)?.words !== undefined;
     const judged = seats.filter((seat) => !(hasWords && hasNoNews(seat)));
-    this.#firstLies.update(forensics.lying, toldLiesOf(fresh, unreachedFrom(id, judged)));
+    this.#firstLies.update(forensics.lying, toldLiesOf(fresh, unreachedFrom(id, judged)), id);
   }
 
   /** Ends the picture of the lie, because the person has written or has closed it. */

@@ -49,12 +49,21 @@ export class FirstLies {
   reports: readonly NumberedLie[] = [];
   #lying: readonly Behaviour[] = [];
 
-  /** Adds the reports in `told`. A lie with other words or victims than before is a new lie. */
-  update(lying: readonly Behaviour[], told: readonly NumberedLie[] = []): void {
+  /**
+   * Adds the reports in `told`. A lie with other words or victims than before is a new lie.
+   * @param ownClient the liar's own client. A report with no other victim cannot be drawn, so a later one replaces it
+   */
+  update(
+    lying: readonly Behaviour[],
+    told: readonly NumberedLie[] = [],
+    ownClient?: MemberId,
+  ): void {
     const firstOf = (behaviour: Behaviour) => {
       const { what, words } = behaviour;
       const known = this.#lying.some((old) => isSame(old, behaviour)) ? this.reports : [];
-      return [...known, ...(words ? told.flatMap(wordsIn) : told)].find((lie) => lie.what === what);
+      const all = [...known, ...(words ? told.flatMap(wordsIn) : told)];
+      const reports = all.filter((lie) => lie.what === what);
+      return reports.find(({ victims }) => victims.some((id) => id !== ownClient)) ?? reports[0];
     };
     this.reports = [...new Set(lying.flatMap((behaviour) => firstOf(behaviour) ?? []))];
     this.#lying = lying;

@@ -148,7 +148,7 @@ test.each(['tabs', 'a phone'] as const)(
       const victims = await lieAtDock(room, visitor);
       expect(victims).not.toContain(name);
       await waitFor(room, 30_000, () => seatOn(visitor, { name })?.fork);
-      void visitor.screen?.facilitatorActions.switchToPbft();
+      void visitor.screen?.facilitatorActions.repeatLieUnder('pbft');
       await expectWithin(room, 30_000, () => convictedNamesOn(visitor), [name]);
       expect(viewOf(visitor).docked?.seat.id).toBe(id);
       await pressAtDock(room, visitor, 'Stop lying');

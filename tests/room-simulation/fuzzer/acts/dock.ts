@@ -56,11 +56,12 @@ const pressAtDock = (control: ReplicaControl, choose: Choice = () => null): Fuzz
 });
 
 export const dockFuzzActions = {
-  /** The step's number is the replica's place on the ring, modulo the seats. */
+  /** The step's number counts the other replicas in reach, from 0. */
   'give the dock': {
     ...screenFuzzAction(0, ({ screen, view: { seats }, choice }) => {
-      const seat = seats[choice % seats.length];
-      return seat?.isInReach ? screen.giveDock(seat.id) : false;
+      const others = seats.filter(({ mine, isInReach }) => isInReach && !mine);
+      const seat = others[choice % others.length];
+      return seat ? screen.giveDock(seat.id) : false;
     }),
     check: checkCards,
   },

@@ -6,6 +6,7 @@ import { putLunch } from '#runtime/controls/sample-commands.ts';
 import { isForked, isLeading } from '#ui/cluster/model/seat-view.ts';
 import { present } from '../../setup/present.ts';
 import { pressRun, type TabFate } from '../demo.ts';
+import { startFirstLie } from '../fuzzer/first-lie-check.ts';
 import type { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { followSuggestion } from '../suggestions.ts';
@@ -99,6 +100,13 @@ test('a crashed follower is restarted first, and does not count as the leader', 
     await expectOnScreens(room, [visitor], labelOn, `Restart ${name}`);
     await followSuggestion(room, visitor);
     await expectOnScreens(room, [visitor], labelOn, 'Crash the leader');
+  }));
+
+test('a visitor who lies at once goes on to the other protocol, and then to the phone', () =>
+  inDemo('raft', ['blocked', 'blocked'], async (room, ana) => {
+    present(startFirstLie(ana));
+    await expectOnScreens(room, [ana], labelOn, 'Try it under PBFT');
+    expect(await followAll(room, ana, 0)).toEqual(['Try it under PBFT']);
   }));
 
 test('a lie without a result is watched for a while, and then stopped', () =>

@@ -111,7 +111,7 @@ export class LieRepeater {
    */
   #onReport(id: MemberId, { lastWrite }: ReplicaSummary): void {
     const pending = this.#pending;
-    if (!pending || (pending.awaitsWrite && !lastWrite?.index)) return;
+    if (!pending || (pending.awaitsWrite && !lastWrite?.value)) return;
     pending.unready.delete(id);
     if (pending.unready.size === 0) pending.tell();
   }

@@ -65,8 +65,11 @@ export function experimentsIn(view: DemoView): readonly Experiment[] {
 /** `null` if nothing is left to try. */
 export function suggestionOf(view: DemoView, progress: DemoProgress): Suggestion | null {
   const isUntried = (experiment: Experiment): boolean => !progress.tried.includes(experiment);
-  const isLieUntried = view.header.lies && (isUntried('fork') || isUntried('conviction'));
+  const hasSeenBoth = !isUntried('fork') && !isUntried('conviction');
+  const isLieUntried = view.header.lies && !hasSeenBoth;
   const untried = [
+    // Whoever has skipped ahead to the lies goes on from there.
+    hasSeenBoth && isUntried('phone') && addPhone,
     isUntried('write') && write(view),
     isUntried('crash') && crashLeader(view),
     isUntried('partition') && partition(view),

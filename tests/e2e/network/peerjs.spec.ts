@@ -136,7 +136,7 @@ test(
 
     const note = page.getByText('The PeerServer does not answer.');
     await expect(note).toBeHidden();
-    await press(page.getByRole('button', { name: (await readRoomView(page, 'header')).code }));
+    await press(buttonNamed(page, 'Add your phone'));
     await expect(note).toBeVisible();
     await peers.restart();
     for (const tab of tabs) await expect.poll(() => signalingOn(tab)).toBe('connected');

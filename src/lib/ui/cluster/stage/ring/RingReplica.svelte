@@ -124,10 +124,21 @@
     inset: -11%;
     border: 3px solid var(--ok);
     border-radius: 14%;
-    mask:
-      linear-gradient(to right, #000 22%, transparent 0 78%, #000 0),
-      linear-gradient(#000 22%, transparent 0 78%, #000 0);
-    mask-composite: intersect;
+    /* Two crossed bands are cut out of the frame, so only its corners show. */
+    clip-path: polygon(
+      0 0,
+      22% 0,
+      22% 100%,
+      0 100%,
+      0 78%,
+      100% 78%,
+      100% 100%,
+      78% 100%,
+      78% 0,
+      100% 0,
+      100% 22%,
+      0 22%
+    );
     content: '';
     pointer-events: none;
   }

@@ -81,11 +81,12 @@ export function invitationProblemOf({
   signaling,
   locked,
 }: Pick<RoomHeader, 'inviteUrl' | 'signaling' | 'locked'>): string {
+  if (signaling.state !== 'connected') {
+    const cause = signaling.text || 'This browser reaches none.';
+    return `No phone can reach this demo now, because it needs a signaling server. ${cause} If that stays so, start the demo again in another network.`;
+  }
   if (isLocalhostUrl(inviteUrl)) {
     return 'No phone can reach this address, because it works only on this computer. Join a Wi-Fi, and open Synod at this computer’s network address. Or use a hosted Synod.';
-  }
-  if (signaling.state !== 'connected') {
-    return 'No phone can reach this demo now. A phone finds it through a signaling server, and this browser reaches none. Try another network, and start the demo again.';
   }
   return locked ? 'No phone can join, because the room is locked. Unlock it under “People”.' : '';
 }

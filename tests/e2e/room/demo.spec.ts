@@ -20,7 +20,7 @@ import {
 } from '../helpers/demo.ts';
 import { closeDetails } from '../helpers/details.ts';
 import { expect, test as base } from '../helpers/fixtures.ts';
-import { tabAt, buttonNamed, press, waitCommitted, writeKey } from '../helpers/room.ts';
+import { tabAt, buttonNamed, enterName, press, waitCommitted, writeKey } from '../helpers/room.ts';
 import { readRoomView } from '../helpers/screen.ts';
 
 const test = base.extend<{ /** The first page, in a browser that blocks pop-ups. */ strict: Page }>(
@@ -76,13 +76,6 @@ async function followSuggestions(page: Page): Promise<void> {
   await followSuggestion(page, 'Try it under PBFT');
   await expect(page.locator('[data-headline]')).toContainText('convicted');
   await expect(suggestionLine(page).getByRole('button', { name: 'Add a phone' })).toBeVisible();
-}
-
-async function expectLieConvicted(tabs: readonly Page[], liar: Page): Promise<void> {
-  const name = await nameOfTab(liar);
-  await tellFirstLie(liar);
-  await waitForConviction(tabs, name);
-  await expect(liar).toHaveTitle(new RegExp(`${name} · convicted`));
 }
 
 test(
@@ -146,30 +139,20 @@ test(
   },
 );
 
-for (const protocol of ['pbft', 'hotstuff'] as const) {
-  test(
-    `one press runs ${protocol} in four tabs, and two more convict the last tab`,
-    { tag: '@tabs' },
-    async ({ page }) => {
-      await page.goto('/');
-      const tabs = await runDemo(page, protocol);
-      await expectAllCommit(tabs);
-      await expectLieConvicted(tabs, tabAt(tabs, 3));
-    },
-  );
-
-  test(
-    `with the pop-up blocker, ${protocol} runs with bots, two presses convict the first tab, and the others go on without it`,
-    { tag: '@tabs' },
-    async ({ strict }) => {
-      const tabs = await runDemo(strict, protocol, 2);
-      await expectAllCommit(tabs);
-      expect(await seatsOn(strict)).toEqual(['Ana', 'Ben', 'Bot 1', 'Bot 2']);
-      await expectLieConvicted(tabs, strict);
-      await expectSurvival(strict, tabAt(tabs, 1));
-    },
-  );
-}
+test(
+  'one press runs PBFT in four tabs, and two more convict the last tab',
+  { tag: '@tabs' },
+  async ({ page }) => {
+    await page.goto('/');
+    const tabs = await runDemo(page, 'pbft');
+    await expectAllCommit(tabs);
+    const liar = tabAt(tabs, 3);
+    const name = await nameOfTab(liar);
+    await tellFirstLie(liar);
+    await waitForConviction(tabs, name);
+    await expect(liar).toHaveTitle(new RegExp(`${name} · convicted`));
+  },
+);
 
 /** Presses the leader on the ring, which gives it the dock. Resolves to its name. */
 async function pressLeader(page: Page): Promise<string> {
@@ -185,8 +168,9 @@ for (const protocol of ['raft', 'pbft', 'hotstuff'] as const) {
     `with the pop-up blocker, one tab crashes the leader of ${protocol}, restarts it, and makes the leader lie`,
     { tag: '@tabs' },
     async ({ strict }) => {
-      const landing = tabAt(await runDemo(strict, protocol, 2), 1);
-      await waitForFirstCommit(landing);
+      const tabs = await runDemo(strict, protocol, 2);
+      await expectAllCommit(tabs);
+      const landing = tabAt(tabs, 1);
       const crashed = replicaOnRing(landing, await pressLeader(landing));
       await press(controlButton(landing, 'Crash'));
       await expect(crashed).toHaveAccessibleName(/crashed/);
@@ -197,40 +181,69 @@ for (const protocol of ['raft', 'pbft', 'hotstuff'] as const) {
       await tellFirstLie(landing);
       if (protocol === 'raft')
         await expect(buttonNamed(landing, 'Try it under PBFT')).toBeVisible();
-      else await waitForConviction([landing], liar);
+      else await waitForConviction(tabs, liar);
       await press(controlButton(landing, 'Stop lying'));
       await expect(controlButton(landing, 'Lie…')).toBeVisible();
+      if (protocol !== 'raft') await expectSurvival(strict, landing);
     },
   );
 }
 
 test(
-  'with the pop-up blocker, the suggestions lead through a fork to a conviction, and can be closed',
+  'with the pop-up blocker, the suggestions lead through a fork and a conviction to a phone with a replica; a second phone needs one press',
   { tag: '@tabs' },
-  async ({ strict }) => {
+  async ({ strict, browser, baseURL, consoleErrors, atEnd }) => {
     const landing = tabAt(await runDemo(strict, 'raft', 2), 1);
     await followSuggestions(landing);
-    await press(buttonNamed(landing, 'Close the suggestions'));
-    await expect(suggestionLine(landing)).toBeHidden();
-    await pressInRoomMenu(landing, 'Show suggestions');
-    await expect(suggestionLine(landing)).toBeVisible();
+    await writeKey(landing, 'before', 'phone');
+    await followSuggestion(landing, 'Add a phone');
+    const sheet = landing.getByRole('dialog', { name: 'Add your phone' });
+    const { hash } = new URL(await sheet.getByLabel('Invite link').inputValue());
 
-    await expect(buttonNamed(landing, 'Lessons')).toBeHidden();
-    await pressInRoomMenu(landing, 'Freeze');
-    await press(buttonNamed(landing, 'Unfreeze'));
-    await expect(buttonNamed(landing, 'Freeze')).toBeHidden();
+    async function scan(name: string): Promise<Page> {
+      const viewport = { width: 360, height: 640 };
+      const context = await browser.newContext({ viewport, reducedMotion: 'reduce' });
+      atEnd(() => context.close());
+      consoleErrors.watch(context);
+      const phone = await context.newPage();
+      await phone.goto(`${baseURL}/${hash}`);
+      await enterName(phone, name);
+      return phone;
+    }
+
+    const zoe = await scan('Zoe');
+    await expect(buttonNamed(zoe, 'Lie…')).toBeVisible();
+    await expect(sheet).toBeHidden();
+    await expect(suggestionLine(landing)).toBeHidden();
+    await waitCommitted([{ name: 'Zoe', page: zoe }], 'before', 'phone');
+
+    const yan = await scan('Yan');
+    await expect(yan.getByText(/can give you a new one/)).toBeVisible();
+    await press(landing.getByRole('button', { name: /^Give .?Yan.? a seat/ }));
+    await expect(buttonNamed(yan, 'Lie…')).toBeVisible();
+
+    await pressInRoomMenu(zoe, 'Leave the room');
+    await expect(replicaOnRing(landing, 'Zoe')).toBeHidden();
+    await writeKey(yan, 'after', 'Zoe');
   },
 );
 
-test('a bot of the ring offers its seat to a new tab', { tag: '@tabs' }, async ({ page }) => {
-  // As a browser that blocks every tab of the first press.
+test('a demo’s menu has the tools for workshops, and the suggestions once they are closed', async ({
+  page,
+}) => {
   await page.goto('/');
-  const open = await page.evaluateHandle(() => window.open.bind(window));
+  // As a browser that blocks every tab.
   await page.evaluate(() => (window.open = () => null));
-  await expectAllCommit(await runDemo(page, 'raft', 1));
-  await page.evaluate((real) => void (window.open = real), open);
-  await openBotInTab(page, 'Bot 2');
-  await expect.poll(() => seatsOn(page)).toEqual(['Ana', 'Bot 1', 'Ben']);
+  await runDemo(page, 'raft', 1);
+  await press(buttonNamed(page, 'Close the suggestions'));
+  await expect(suggestionLine(page)).toBeHidden();
+  await pressInRoomMenu(page, 'Show suggestions');
+  await expect(suggestionLine(page)).toBeVisible();
+
+  await expect(buttonNamed(page, 'Lessons')).toBeHidden();
+  await pressInRoomMenu(page, 'Freeze');
+  await press(buttonNamed(page, 'Unfreeze'));
+  await expect(buttonNamed(page, 'Freeze')).toBeHidden();
 });
 
 test.describe('on a phone', () => {

@@ -65,6 +65,9 @@ async function openBotInTab(page: Page, name: string): Promise<void> {
 /** Seven suggestions and *Start lying* lead from Raft's first commit, through its fork, to a conviction under PBFT. */
 async function followSuggestions(page: Page): Promise<void> {
   await followSuggestion(page, /^Write/);
+  // The line has no button while the write plays, and must keep the focus.
+  await expect(buttonNamed(page, 'Crash the leader')).toBeVisible();
+  await expect(suggestionLine(page).and(page.locator(':focus-within'))).toBeVisible();
   await followSuggestion(page, 'Crash the leader');
   await followSuggestion(page, /^Restart/);
   await followSuggestion(page, 'Partition it');

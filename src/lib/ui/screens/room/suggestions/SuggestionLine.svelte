@@ -11,24 +11,24 @@
   }
   const { suggestion, actions, onClose }: Props = $props();
   let line: HTMLElement;
+  let button = $state<HTMLElement>();
 
   function onclick({ detail: clicks }: MouseEvent) {
     // The second click of a double click would already follow the next suggestion.
     if (clicks < 2) suggestion.button?.press(actions);
   }
 
-  /** While there is only something to watch, the line holds the focus, so that Tab leads to its next button. */
-  function keepFocus(button: HTMLElement) {
-    return () => {
-      if (document.activeElement === button) line.focus({ preventScroll: true });
-    };
-  }
+  // While there is only something to watch, the line holds the focus, so that Tab leads to its next button.
+  $effect.pre(() => {
+    if (!suggestion.button && document.activeElement === button)
+      line.focus({ preventScroll: true });
+  });
 </script>
 
 <section bind:this={line} class="choices row wash-ok" aria-label="Try next" tabindex="-1">
   <p role="status"><Text value={suggestion.text} /></p>
   {#if suggestion.button}
-    <button class="primary" type="button" {onclick} {@attach keepFocus}>
+    <button bind:this={button} class="primary" type="button" {onclick}>
       <span class="ellipsis"><Text value={suggestion.button.label} /></span>
     </button>
   {/if}
@@ -44,6 +44,7 @@
     padding-left: var(--s3);
     line-height: 1.2;
     border-radius: var(--radius);
+    outline-offset: -2px;
   }
 
   p {

@@ -69,12 +69,12 @@ export function suggestionOf(view: DemoView, progress: DemoProgress): Suggestion
   const isLieUntried = view.header.lies && !hasSeenBoth;
   const untried = [
     // Whoever has skipped ahead to the lies goes on from there.
-    hasSeenBoth && isUntried('phone') && addPhone,
+    hasSeenBoth && isUntried('phone') && addPhone(view),
     isUntried('write') && write(view),
     isUntried('crash') && crashLeader(view),
     isUntried('partition') && partition(view),
     isLieUntried && lie(view),
-    isUntried('phone') && addPhone,
+    isUntried('phone') && addPhone(view),
   ].find((suggestion) => suggestion);
   if (!untried) return null;
   if (view.header.nextEpoch) return { text: 'The cluster changes.' };
@@ -154,10 +154,15 @@ function lie(view: DemoView): Suggestion | null {
   };
 }
 
-const addPhone: Suggestion = {
-  text: 'A phone can be a replica too, and lie to this screen.',
-  button: { label: 'Add a phone', press: (on) => on.openInvitation() },
-};
+function addPhone(view: DemoView): Suggestion {
+  return {
+    text:
+      lieResultIn(view) === 'conviction'
+        ? 'The lie failed here. A phone can be a replica too.'
+        : 'A phone can be a replica too, and lie to this screen.',
+    button: { label: 'Add a phone', press: (on) => on.openInvitation() },
+  };
+}
 
 // Between the experiments
 
@@ -185,13 +190,16 @@ const stopLie = (liar: SeatView): Suggestion => ({
 function repair(view: DemoView): Suggestion | null {
   if (harmIn(view)) {
     return {
-      text: 'These copies will not agree again.',
+      text:
+        lieResultIn(view) === 'fork'
+          ? 'The lie broke Raft. These copies will not agree again.'
+          : 'These copies will not agree again.',
       button: { label: 'Start again', press: (on) => on.changeCluster({ state: 'empty' }) },
     };
   }
   if (view.header.partition) {
     return {
-      text: 'In a partition, only a quorum gets new words.',
+      text: `A side needs ${view.header.quorum} replicas to get new words.`,
       button: { label: 'Heal it', press: (on) => on.partition(null) },
     };
   }

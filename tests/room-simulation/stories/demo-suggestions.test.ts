@@ -4,6 +4,7 @@ import type { RoomProtocolName } from '#protocols/registry.ts';
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { putLunch } from '#runtime/controls/sample-commands.ts';
 import { isForked, isLeading } from '#ui/cluster/model/seat-view.ts';
+import { experimentsIn } from '#ui/screens/room/suggestions/suggestion.ts';
 import { present } from '../../setup/present.ts';
 import { pressRun, type TabFate } from '../demo.ts';
 import { startFirstLie } from '../fuzzer/first-lie-check.ts';
@@ -11,6 +12,7 @@ import type { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { followSuggestion } from '../suggestions.ts';
 import { performAction, startLying } from './helpers/actions.ts';
+import { addYourPhone, seatPhone } from './helpers/demo-guests.ts';
 import { viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
@@ -126,6 +128,60 @@ test('no fault is suggested while a tab is closed', () =>
       'The next step waits for Ben.',
       undefined,
     ]);
+  }));
+
+test.each([0, 1])(
+  'a cut at tab %i is healed before a restart, which the screen could not see',
+  (cut) =>
+    inDemo('raft', ['opens', 'blocked'], async (room, ben) => {
+      const cutOff = present(room.people[cut]);
+      performAction(present(room.people[0]), { type: 'crash' });
+      await expectOnScreens(room, [ben], labelOn, 'Restart Ana');
+      performAction(cutOff, { type: 'cutAll' });
+      await expectOnScreens(room, [ben], labelOn, `Heal ${cutOff.name}`);
+      await followSuggestion(room, ben);
+      await expectOnScreens(room, [ben], labelOn, 'Restart Ana');
+    }),
+);
+
+test('a change of the cluster that waits for a quorum leads to the repair', () =>
+  inDemo('raft', ['opens', 'blocked'], async (room, ben) => {
+    for (const person of room.people) performAction(person, { type: 'crash' });
+    void present(ben.screen).facilitatorActions.changeCluster({ protocol: 'pbft' });
+    await waitFor(room, screenWaitMsMax, () => ben.view?.header.nextEpoch);
+    await expectOnScreens(room, [ben], labelOn, 'Restart Ana');
+    await followSuggestion(room, ben);
+    await expectOnScreens(room, [ben], ({ view }) => view?.header.protocol, 'pbft');
+  }));
+
+test('a conviction beside harm does not count as a lie that has failed', () =>
+  inDemo('pbft', ['blocked', 'blocked', 'blocked'], async (room, ana) => {
+    present(startFirstLie(ana));
+    await expectOnScreens(room, [ana], labelOn, 'Try it under Raft');
+    const view = viewOf(ana);
+    // These liars are more than PBFT tolerates, so a replica that has stopped voting shows harm.
+    const harmed = view.seats.map((seat) => ({
+      ...seat,
+      hasLied: true,
+      summary: { ...present(seat.summary), assumptionBroken: 'two commits' },
+    }));
+    expect(experimentsIn(view)).toContain('conviction');
+    expect(experimentsIn({ ...view, seats: harmed })).not.toContain('conviction');
+  }));
+
+test('a guest neither holds the line back by a crash or by new lies, nor makes it skip a step', () =>
+  inDemo('hotstuff', ['blocked', 'blocked', 'blocked'], async (room, ana) => {
+    room.shareLink();
+    addYourPhone(ana);
+    const zoe = await seatPhone(room, 'Zoe');
+    await followSuggestion(room, ana);
+    await expectOnScreens(room, [ana], labelOn, 'Crash the leader');
+    await startLying(room, zoe, { what: genericLie.silentToAll });
+    await room.pass(2_000);
+    expect(labelOn(ana)).toBe('Crash the leader');
+    performAction(zoe, { type: 'crash' });
+    await room.pass(5_000);
+    expect(labelOn(ana)).toBe('Crash the leader');
   }));
 
 test('the line stays closed in all tabs, until one shows it again', () =>

@@ -32,7 +32,7 @@ export interface SuggestionView extends Suggestion {
 
 export class SuggestionTracker {
   readonly #session: ScreenSession;
-  /** The epoch with its liars, and since when this screen has shown them, in ms. */
+  /** The epoch with its liars in reach, and since when this screen has shown them, in ms. */
   #liars = { key: '', since: 0 };
 
   constructor(session: ScreenSession) {
@@ -59,7 +59,10 @@ export class SuggestionTracker {
   }
 
   #awaitsLie({ header, seats }: DemoView, now: number): boolean {
-    const liars = seats.filter(({ liar }) => liar === 'declared').map(({ id }) => id);
+    // A guest could declare one lie after the other.
+    const liars = seats
+      .filter((seat) => seat.isInReach && seat.liar === 'declared')
+      .map(({ id }) => id);
     const key = [header.epoch, ...liars].join();
     if (key !== this.#liars.key) this.#liars = { key, since: now };
     const isComing = this.#session.run?.genesis.repeatsLie && !seats.some(({ hasLied }) => hasLied);

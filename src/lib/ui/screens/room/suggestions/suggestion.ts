@@ -50,7 +50,7 @@ export interface DemoProgress {
 export function experimentsIn(view: DemoView): readonly Experiment[] {
   const { header, seats, commands } = view;
   const hasStableLeader = leadershipOf(protocolNamed(header.protocol)) === 'stable';
-  const crashed = seats.filter(({ condition }) => condition === 'crashed');
+  const crashed = seats.filter(({ condition, isInReach }) => isInReach && condition === 'crashed');
   const isShown: Record<Experiment, boolean> = {
     write: commands.length > 0,
     crash: crashed.some(({ summary }) => summary?.role === 'leader' || !hasStableLeader),
@@ -77,21 +77,26 @@ export function suggestionOf(view: DemoView, progress: DemoProgress): Suggestion
     isUntried('phone') && addPhone,
   ].find((suggestion) => suggestion);
   if (!untried) return null;
-  if (view.header.nextEpoch) return { text: 'The cluster changes.' };
+  // The cluster must commit to pass on its store, so a fault can hold the change back.
+  if (view.header.nextEpoch) return endFault(view) ?? { text: 'The cluster changes.' };
   return (
     (isLieUntried ? afterLie(view, progress) : null) ?? repair(view) ?? watching(view) ?? untried
   );
 }
 
 function lieResultIn(view: DemoView): 'fork' | 'conviction' | null {
-  if (view.convictions.length > 0) return 'conviction';
+  // Too many liars can be convicted and still do harm.
+  if (view.convictions.length > 0) return harmIn(view) ? null : 'conviction';
   if (protocolNamed(view.header.protocol).signed) return null;
   return harmIn(view) && view.seats.some(({ hasLied }) => hasLied) ? 'fork' : null;
 }
 
+const leadersIn = ({ seats }: DemoView): readonly SeatView[] =>
+  seats.filter((seat) => isLeading(seat) && isConfirmedLeader(seats, seat));
+
 /** The leader, if this tab can act on it. */
-const leaderInReach = ({ seats }: DemoView): SeatView | undefined =>
-  seats.find((seat) => seat.isInReach && isLeading(seat) && isConfirmedLeader(seats, seat));
+const leaderInReach = (view: DemoView): SeatView | undefined =>
+  leadersIn(view).find(({ isInReach }) => isInReach);
 
 const ownSeatOf = ({ seats }: DemoView): SeatView | undefined =>
   seats.find(({ mine }) => mine) ?? seats.find(({ isInReach }) => isInReach);
@@ -124,7 +129,7 @@ function crashLeader(view: DemoView): Suggestion | null {
   // Where the lead goes round, every replica soon has its turn.
   const victim = leader ?? (isRotating ? ownSeatOf(view) : undefined);
   if (!victim) {
-    const isGuestLeading = view.seats.some((seat) => isLeading(seat) && !seat.isInReach);
+    const isGuestLeading = leadersIn(view).length > 0;
     return isGuestLeading ? null : { text: 'Watch the replicas choose a leader.' };
   }
   return {
@@ -183,35 +188,43 @@ const stopLie = (liar: SeatView): Suggestion => ({
 });
 
 function repair(view: DemoView): Suggestion | null {
-  if (harmIn(view)) {
-    return {
-      text: 'These copies will not agree again.',
-      button: { label: 'Start again', press: (on) => on.changeCluster({ state: 'empty' }) },
-    };
-  }
-  if (view.header.partition) {
+  if (!harmIn(view)) return endFault(view);
+  return {
+    text: 'These copies will not agree again.',
+    button: { label: 'Start again', press: (on) => on.changeCluster({ state: 'empty' }) },
+  };
+}
+
+/** Links come first: behind a cut, this screen would not learn that a replica runs again. */
+function endFault({ header, seats }: DemoView): Suggestion | null {
+  if (header.partition) {
     return {
       text: 'In a partition, only a quorum gets new words.',
       button: { label: 'Heal it', press: (on) => on.partition(null) },
     };
   }
-  const repairs = view.seats.map((seat) => seat.isInReach && repairOf(seat));
-  return repairs.find((suggestion) => suggestion) || null;
+  const inReach = seats.filter(({ isInReach }) => isInReach);
+  const faulty = inReach.find(hasReplicaSettings);
+  if (faulty) return bringBack(faulty, 'Heal', { type: 'healMine' });
+  const crashed = inReach.find(({ condition }) => condition === 'crashed');
+  if (crashed) return bringBack(crashed, 'Restart', { type: 'restart' });
+  const paused = inReach.find(({ condition }) => condition === 'paused');
+  return paused ? bringBack(paused, 'Wake', { type: 'wake' }) : null;
 }
 
-function repairOf(seat: SeatView): Suggestion | null {
-  const offer = (verb: string, action: FaultAction): Suggestion => ({
-    text: `Watch the others. Then bring ${seat.name} back.`,
-    button: { label: `${verb} ${seat.name}`, press: actOn(seat, action) },
-  });
-  if (seat.condition === 'crashed') return offer('Restart', { type: 'restart' });
-  if (seat.condition === 'paused') return offer('Wake', { type: 'wake' });
-  return hasReplicaSettings(seat) ? offer('Heal', { type: 'healMine' }) : null;
-}
+const bringBack = (seat: SeatView, verb: string, action: FaultAction): Suggestion => ({
+  text: `Watch the others. Then bring ${seat.name} back.`,
+  button: { label: `${verb} ${seat.name}`, press: actOn(seat, action) },
+});
 
-/** Keeps the next experiment back while a write plays, or while it would be a second fault. */
-function watching({ slowWrite, seats }: DemoView): Suggestion | null {
+/**
+ * Keeps the next experiment back while a write plays, or while it would be a second fault. It waits for no guest, who
+ * could stay down for ever.
+ */
+function watching({ slowWrite, seats, guests }: DemoView): Suggestion | null {
   if (slowWrite) return { text: 'Watch the word reach every copy.' };
-  const missing = seats.find((seat) => !isSeatAlive(seat));
+  const missing = seats.find(
+    (seat) => !isSeatAlive(seat) && !guests.some(({ id }) => id === seat.id),
+  );
   return missing ? { text: `The next step waits for ${missing.name}.` } : null;
 }

@@ -71,7 +71,7 @@
       aria-haspopup="dialog"
       onclick={() => onSheet('invite')}
     >
-      <Icon name="qr" size={18} /><Text value={phone.current ? 'Add phone' : 'Add your phone'} />
+      <Icon name="qr" size={18} /><Text value={phone.current ? 'Add a phone' : 'Add your phone'} />
     </button>
   {:else if showsCode}
     <button

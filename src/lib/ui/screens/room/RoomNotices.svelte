@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import Note from '#ui/base/kit/Note.svelte';
+  import { media } from '#ui/base/kit/styles/media.ts';
   import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import type {
@@ -33,6 +35,8 @@
       view.guests.find(({ state }) => state !== 'seated'),
   );
 
+  const phone = new MediaQuery(media.phone);
+  const isSuggesting = $derived(view.suggestion?.isClosed === false);
   /** A demo soon goes on to its next suggestion. */
   const besideSuggestionMs = 10_000;
 
@@ -55,14 +59,17 @@
     action={{ label: 'See it', onPress: showFile }}
   />
 {/if}
-{#key header.epoch}
-  <LinearizabilityCheckOffer
-    seats={view.seats}
-    offeredMs={view.suggestion?.isClosed === false ? besideSuggestionMs : undefined}
-    onCheck={() => {
-      onInspect('Measured');
-      actions.startLinearizabilityCheck(false);
-    }}
-  />
-{/key}
+<!-- A phone has room for only one of the two lines. -->
+{#if !(isSuggesting && phone.current)}
+  {#key header.epoch}
+    <LinearizabilityCheckOffer
+      seats={view.seats}
+      offeredMs={isSuggesting ? besideSuggestionMs : undefined}
+      onCheck={() => {
+        onInspect('Measured');
+        actions.startLinearizabilityCheck(false);
+      }}
+    />
+  {/key}
+{/if}
 {@render children()}

@@ -107,9 +107,9 @@
   aria-label={seat.name}
   onclick={({ target }) => (target as Element).closest('button, a') && close('inside')}
 >
-  <header class:unseen={isRow}>
-    <b><Text value="{seat.name}{seat.mine ? ' · you' : ''}" /></b>
-    <p class="small soft"><Text value={status} /></p>
+  <header>
+    <b class:unseen={isRow}><Text value="{seat.name}{seat.mine ? ' · you' : ''}" /></b>
+    <p class="small soft" class:unseen={isRow}><Text value={status} /></p>
     {#if hasDock}
       <p class="small tone-ok"><Text value="“Crash” and “Lie…” now act on {seat.name}." /></p>
     {/if}
@@ -157,6 +157,11 @@
     padding: var(--s1) var(--s2);
     line-height: 1.3;
     overflow-wrap: anywhere;
+  }
+
+  .in-row header {
+    flex-basis: 100%;
+    padding-block: 0;
   }
 
   .popover > :global(:is(button, .button)) {

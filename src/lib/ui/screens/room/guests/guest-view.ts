@@ -46,8 +46,8 @@ export function describeGuest({ name, state }: GuestView): string {
   }
 }
 
-/** For the guest's own screen. `host` is the name of a facilitator. */
-function describeOwnWait(state: GuestState, host: string): string {
+/** For the guest's own screen. */
+function describeOwnWait(state: GuestState): string {
   switch (state) {
     case 'seated':
       return '';
@@ -58,21 +58,21 @@ function describeOwnWait(state: GuestState, host: string): string {
     case 'paused':
       return `You get ${whenPauseEnds}`;
     case 'needs a press':
-      return `The seats for guests are taken. ${host} can give you a new one with one press.`;
+      return 'The seats for guests are taken. Whoever runs the demo can give you a new one.';
     case 'no room':
       return 'The cluster is full. You get a seat when another guest leaves.';
   }
 }
 
 /** `header`, with what `self` waits for as the reason why it has no seat. */
-export function withOwnWait<H extends Pick<RoomHeader, 'unseatedBecause' | 'facilitatorName'>>(
+export function withOwnWait<H extends Pick<RoomHeader, 'unseatedBecause'>>(
   header: H,
   guests: readonly GuestView[],
   self: MemberId,
 ): H {
   const own = guests.find(({ id }) => id === self);
   if (!own) return header;
-  return { ...header, unseatedBecause: describeOwnWait(own.state, header.facilitatorName) };
+  return { ...header, unseatedBecause: describeOwnWait(own.state) };
 }
 
 /** Why no phone can join by the invitation, and what helps; empty if no reason is known. */

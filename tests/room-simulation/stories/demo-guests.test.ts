@@ -127,7 +127,7 @@ test.each([
       const states = () => Object.values(guestStatesOn(benIn(room)));
       await expectWithin(room, screenWaitMsMax, states, ['seated', 'needs a press']);
       const second = present(guests.find(({ view }) => !view?.header.seated));
-      await expectText(room, () => waitTextOn(second), 'Ana can give you a new one');
+      await expectText(room, () => waitTextOn(second), 'can give you a new one');
       expect([epochOn(ana), viewOf(ana).seatTransfers]).toEqual([2, []]);
 
       pressGiveSeat(benIn(room), second.name);

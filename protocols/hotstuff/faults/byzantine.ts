@@ -731,6 +731,27 @@ function voteAfterEcho(view: number, victims: readonly ReplicaId[]): HotStuffLie
   };
 }
 
+/**
+ * Runs `lie`, and sends the victims the certificate of `view` as soon as the liar has it. A victim compares it with its own
+ * block only while it is in that view, and a later proposal could overtake it. So the liar's next vote waits for an echo too.
+ */
+function withCertificateSent(
+  view: number,
+  victims: readonly ReplicaId[],
+  { state }: Liar,
+  lie: HotStuffLie,
+): HotStuffLie {
+  let voting: HotStuffLie | null = null;
+  return (event, step) => {
+    const effects = lie(event, step);
+    if (voting) return voting(event, () => effects);
+    if (state.highQC.view !== view) return effects;
+    voting = voteAfterEcho(view + 1, victims);
+    const sync = sendTo(victims, { type: 'SYNC', sync: syncInfoOf(state), asks: false });
+    return [...sync, ...voting(event, () => effects)];
+  };
+}
+
 /** The liar waits for its turn, and then proposes both words. */
 const tellTwoWords: LieKind = signedTwoWordsLie(
   {
@@ -746,7 +767,10 @@ const tellTwoWords: LieKind = signedTwoWordsLie(
     const dispute = oneDispute<HotStuffMessage, HotStuffNote>((message) => {
       if (!isProposal(message, liar)) return null;
       const block = withSecondWrite(message.block, writes);
-      if (block && !dispute.hasBegun()) stage = voteAfterEcho(block.view, writes.victims);
+      if (block && !dispute.hasBegun()) {
+        const voting = voteAfterEcho(block.view, writes.victims);
+        stage = withCertificateSent(block.view, writes.victims, liar, voting);
+      }
       return block && withBlock(message, block, liar);
     }, writes.tell);
     return (event, step) => {

@@ -137,6 +137,17 @@ test.each(variants.slice(0, bySuiteSize({ quick: 1, full: variants.length })))(
     }),
 );
 
+test('hotstuff: the liar is convicted although the next proposal reaches its victim late', () =>
+  inOrderedRoom(
+    { protocol: 'hotstuff', keepWriting: true },
+    async (room) => {
+      const dan = present(room.people[3]);
+      startFirstLie(dan);
+      await expectConviction(room, dan, 10_000);
+    },
+    23,
+  ));
+
 const twoVotes = [
   ['pbft', 'PB23'],
   ['hotstuff', 'HB20'],

@@ -21,7 +21,12 @@ import {
   hallLineOf,
   seatPlanOf,
 } from '#ui/panels/epoch/epoch-choice.ts';
-import { lineupAfterPress, seatsNewcomers, withOwnQuorum } from './demo-seats.ts';
+import {
+  lineupAfterPress,
+  seatsNewcomers,
+  withGuestsTogether,
+  withOwnQuorum,
+} from './demo-seats.ts';
 import { plannedRules, plannedVoters } from './seating-actions.ts';
 
 /**
@@ -105,6 +110,8 @@ export class ClusterStarter {
       const keepsQuorum = !change.seats && seatsNewcomers(session);
       const grown = keepsQuorum && withOwnQuorum(session, { seats, size }, { protocol, switches });
       const missing = (grown ? grown.size : size) - seats.length;
+      const ringOf = (all: readonly MemberId[]) =>
+        seatsNewcomers(session) ? withGuestsTogether(session, all) : all;
       await this.#orderWithBots(this.#epoch, missing, (added) => ({
         protocol,
         profile,
@@ -113,7 +120,7 @@ export class ClusterStarter {
         autoSwitches,
         bug,
         ...(liar && { repeatsLie: true }),
-        seats: seatOrder(protocol, [...seats, ...added], session.roomConfig?.bots ?? []),
+        seats: seatOrder(protocol, ringOf([...seats, ...added]), session.roomConfig?.bots ?? []),
       }));
     });
   }

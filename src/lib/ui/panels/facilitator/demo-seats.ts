@@ -82,6 +82,18 @@ export function withOwnQuorum(
   return null;
 }
 
+/**
+ * Moves all guests next to the first one. A commit of HotStuff needs three leaders in a row, so a quorum of own replicas
+ * is enough only if they are neighbours in the ring.
+ */
+export function withGuestsTogether(
+  session: ScreenSession,
+  seats: readonly MemberId[],
+): readonly MemberId[] {
+  const guests = seats.filter((id) => isGuest(session, id));
+  return seats.flatMap((id) => (id === guests[0] ? guests : guests.includes(id) ? [] : [id]));
+}
+
 /** `lineup` with `person` in place of the bot `wanted`, or else of another bot; `null` if it has no bot. */
 export function withBotReplaced(
   session: ScreenSession,

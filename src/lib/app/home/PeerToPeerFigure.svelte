@@ -26,11 +26,11 @@
     {#each replicas as { x, y } (x)}
       <circle cx={x} cy={y} r="6.5" />
     {/each}
-    <text x="60" y="86">WebRTC</text>
+    <text x="60" y="86" translate="no">WebRTC</text>
   </svg>
   <ul class="soft">
-    {#each facts as [title, text] (title)}
-      <li><strong><Text value={title} /></strong> <Text value={text} /></li>
+    {#each facts as [fact, detail] (fact)}
+      <li><strong><Text value={fact} /></strong> <Text value={detail} /></li>
     {/each}
   </ul>
 </div>

@@ -212,7 +212,7 @@ test(
     await loadFresh(page, '/#/code');
     await press(buttonNamed(page, 'Take it to a room'));
     await expect(prints(page)).toHaveText('hello from states');
-    await expect(page.getByRole('button', { name: /show code and QR/ })).toBeVisible();
+    await expect(buttonNamed(page, 'Add your phone')).toBeVisible();
     await writeKey(page, 'drink', 'tea');
 
     const editor = await context.newPage();

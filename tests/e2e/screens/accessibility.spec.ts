@@ -1,5 +1,6 @@
 /** A guest's first minute, and axe on the screens that no other test checks on its way. */
 import type { Locator, Page } from '@playwright/test';
+import { newsMs } from '#ui/cluster/headline/situation.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { controlButton, openMenuItem, menuButton } from '../helpers/controls.ts';
@@ -41,11 +42,13 @@ async function handOver(tabs: readonly NamedTab[]): Promise<Page> {
   await expect(async () => {
     const first = await waitForLeader(tabs);
     next = tabAt(tabsExcept(tabs, first), 0).page;
-    await expect(next.getByText('You lead now')).toBeHidden();
+    // The page must have shown the old leader for a while, or it knows of no change.
+    await expect(next.getByText('leads, and both agree')).toBeVisible();
     const details = await openDetails(first.page, 'Replica');
     await details.getByRole('button', { name: /^Hand over to/ }).press('Enter', briefly);
     await expect(next.getByText('You lead now')).toBeVisible(briefly);
-  }).toPass();
+    // A replica that led a moment ago is no new leader.
+  }).toPass({ intervals: [newsMs] });
   return next;
 }
 

@@ -37,9 +37,9 @@ async function commitKey(room: SimulatedRoom, writer: Person, key: string): Prom
   await commitKey(room, writer, key);
 }
 
-/** Lets time pass until `host` has ordered the next cluster, for at most `msMax`. */
+/** Lets time pass until `host` has ordered the next cluster, for at most `msMax`. With bots, that order waits only a few ms. */
 async function passUntilChange(room: SimulatedRoom, host: Person, msMax: number): Promise<boolean> {
-  for (const end = room.now + msMax; room.now < end; await room.pass(20)) {
+  for (const end = room.now + msMax; room.now < end; await room.pass(2)) {
     if (sessionOf(host).roomConfig?.next) return true;
   }
   return false;

@@ -19,24 +19,9 @@ import {
 import { createTwinsLie } from '#protocols/shared/byzantine/twin.ts';
 import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
 import { fakeDigest, doubleVoteLie } from '#protocols/shared/byzantine/two-votes.ts';
-import {
-  signingJob,
-  asForwarded,
-  bftForecast,
-  oneDispute,
-  signedRequestsIn,
-  signedTwoWordsLie,
-  type TwoWrites,
-  withSecondWrite,
-} from '#protocols/shared/byzantine/two-words.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
-import { toBeSignedWithShare } from '#protocols/shared/kit/signatures/aggregate.ts';
-import type { BehaviourKind, LiarContext, Lie } from '#protocols/shared/checking/behaviour.ts';
+import type { LiarContext } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Event } from '#protocols/shared/contract/replica.ts';
-import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
-import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   isAggregated,
@@ -46,19 +31,28 @@ import {
   nodeOf,
 } from '../certificates.ts';
 import type { HotStuffNote } from '../events.ts';
-import {
-  type Block,
-  type Certificate,
-  type HotStuffMessage,
-  type HotStuffStatement,
-  proposalFor,
-  type SyncInfo,
-  type Vote,
+import type {
+  Block,
+  Certificate,
+  HotStuffMessage,
+  HotStuffStatement,
+  SyncInfo,
+  Vote,
 } from '../messages.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { collectorOf } from '../rules.ts';
 import { currentLeader, type HotStuffEffect, type HotStuffState, syncInfoOf } from '../state.ts';
 import { hotStuffLie } from './lie-ids.ts';
+import {
+  type HotStuffLie,
+  isProposal,
+  type Liar,
+  type LieKind,
+  sendTo,
+  withBlock,
+  withBody,
+} from './edits.ts';
+import { tellTwoWords } from './two-words.ts';
 
 const messageMutator: Mutator<HotStuffMessage> = {
   mutations(message, received, self) {
@@ -102,37 +96,9 @@ function statementBodyOf(message: HotStuffMessage): HotStuffStatement | null {
   return 'statement' in message ? message.statement.body : null;
 }
 
-/** `message` with another body, not signed yet: the host signs it with the liar's key only. */
-function withBody(message: HotStuffMessage, body: HotStuffStatement): HotStuffMessage {
-  if (!('statement' in message)) return message;
-  const { signer, share } = message.statement;
-  const statement =
-    share === undefined ? toBeSigned(signer, body) : toBeSignedWithShare(signer, body);
-  return { ...message, statement } as HotStuffMessage;
-}
-
 // Lies of leaders: what they propose, to whom, and on which certificate.
 
-type LieKind = BehaviourKind<HotStuffMessage, HotStuffState, HotStuffNote>;
-type HotStuffLie = Lie<HotStuffMessage, HotStuffNote>;
-type Liar = LiarContext<HotStuffMessage, HotStuffState, HotStuffNote>;
-type ProposalMessage = Extract<HotStuffMessage, { type: 'PROPOSAL' }>;
-
 const proposalDelayTimer = 'byzantine split';
-
-function isProposal(message: HotStuffMessage, { self }: Liar): message is ProposalMessage {
-  return message.type === 'PROPOSAL' && isOwnStatement(message, self);
-}
-
-/** A copy of the proposal that proposes `block` instead. */
-function withBlock(
-  message: ProposalMessage,
-  block: Block,
-  { state }: Pick<Liar, 'state'>,
-): ProposalMessage {
-  const body = proposalFor(block, digestOf(block, state.setting), message.tc);
-  return { ...message, statement: toBeSigned(message.statement.signer, body), block };
-}
 
 /** The latest batch of requests in the chain below `block`. */
 function lastAncestorBatch({ justify }: Block, { state }: Liar): Batch {
@@ -385,8 +351,6 @@ const spamIntervalSteps = 4;
 /** How many blocks and views a liar remembers, so that two liars do not answer each other for ever. */
 const knownKeysMax = 1_024;
 
-const sendTo = send<HotStuffMessage, HotStuffNote>;
-
 /** Returns a function that tells whether a key is new. It forgets all keys when its memory is full. */
 function createDeduplicator(): (key: string) => boolean {
   const knownKeys = new Set<string>();
@@ -637,147 +601,6 @@ const voteTwice: LieKind = doubleVoteLie(
     const { body } = message.statement;
     if (!state.nodes.get(body.block)?.block?.batch.length) return null;
     return withBody(message, { ...body, block: fakeDigest(body.block) });
-  },
-);
-
-// The lie with two words.
-
-/** The liar stops after this many reads for each replica. With leaders by reputation, its turn may never come. */
-const readsPerVoterMax = 4;
-
-/** Whether the pool has a request that is in no certified block. The replica would put it into its next one. */
-function hasUnproposedRequests({ requests, highQCBlock, lastCommitted }: Liar['state']): boolean {
-  const proposed: Batch[] = [];
-  for (
-    let node = highQCBlock;
-    node?.block && node.height > lastCommitted.height;
-    node = node.parent
-  )
-    proposed.push(node.block.batch);
-  return !requests.roundRobin(proposed).next().done;
-}
-
-/** The most events with requests that the liar holds back. Clients repeat the others. */
-const heldEventsMax = 64;
-
-/**
- * Keeps the first write in the liar's own pool until it leads. An idle cluster stays in its view, so the liar has the
- * others order one read after another. Its block must hold no other write, so it takes no further request, and
- * waits until those in its pool are in blocks.
- *
- * @param held gets the events with other requests, which the replica has not seen
- */
-function awaitTurn(
-  { first, second }: TwoWrites<SignedRequest>,
-  liar: Liar,
-  held: Event<HotStuffMessage>[],
-): HotStuffLie {
-  const { self, state, voters } = liar;
-  const others = voters.filter((id) => id !== self);
-  const keepSecret = (effect: HotStuffEffect): readonly HotStuffEffect[] => {
-    if (effect.type !== 'send' || effect.message.type !== 'REQUEST') return [effect];
-    const requests = effect.message.requests.filter((request) => request !== first);
-    return requests.length > 0 ? sendTo(effect.to, { type: 'REQUEST', requests }) : [];
-  };
-  let readCount = 0;
-  let isReading = false;
-  return (event, step) => {
-    const reads = signedRequestsIn(event, hotStuffLie.twoWords);
-    if (reads) return sendTo(others, { type: 'REQUEST', requests: reads });
-    const mayRead = readCount < readsPerVoterMax * voters.length;
-    const hasRequests =
-      event.type === 'request' || (event.type === 'receive' && event.message.type === 'REQUEST');
-    if (hasRequests && mayRead) {
-      if (held.length < heldEventsMax) held.push(event);
-      return [];
-    }
-    const effects = step(event).flatMap(keepSecret);
-    if (!hasUnproposedRequests(state)) effects.push(...step(asForwarded(self, first)));
-    if (effects.some((effect) => effect.type === 'apply' && effect.writer === self))
-      isReading = false;
-    const hasProposed = effects.some((one) => one.type === 'send' && isProposal(one.message, liar));
-    if (isReading || hasProposed || !mayRead) return effects;
-    isReading = true;
-    const read = { op: 'get', key: lunchKey } as const;
-    const job = signingJob(hotStuffLie.twoWords, second.seq + ++readCount, [read]);
-    return [...effects, { type: 'ask', job }];
-  };
-}
-
-/**
- * Holds back the liar's votes of `view` until a victim has echoed a probe. Otherwise the first block may be certified
- * before the second arrives, and then nobody compares them.
- */
-function voteAfterEcho(view: number, victims: readonly ReplicaId[]): HotStuffLie {
-  let heldVotes: HotStuffEffect[] | null = [];
-  let hasProbed = false;
-  return (event, step) => {
-    if (!heldVotes) return step(event);
-    const message = event.type === 'receive' && victims.includes(event.from) && event.message;
-    if (message && message.type === 'PROBE' && message.isReply && message.tag === view) {
-      const votes = heldVotes;
-      heldVotes = null;
-      return [...votes, ...step(event)];
-    }
-    const isVote = (effect: HotStuffEffect): boolean =>
-      effect.type === 'send' &&
-      effect.message.type === 'VOTE' &&
-      effect.message.statement.body.view === view;
-    const effects = step(event);
-    heldVotes.push(...effects.filter(isVote));
-    const probes = hasProbed ? [] : sendTo(victims, { type: 'PROBE', tag: view, isReply: false });
-    hasProbed = true;
-    return [...effects.filter((effect) => !isVote(effect)), ...probes];
-  };
-}
-
-/**
- * Runs `lie`, and sends the victims the certificate of `view` as soon as the liar has it. A victim compares it with its own
- * block only while it is in that view, and a later proposal could overtake it. So the liar's next vote waits for an echo too.
- */
-function withCertificateSent(
-  view: number,
-  victims: readonly ReplicaId[],
-  { state }: Liar,
-  lie: HotStuffLie,
-): HotStuffLie {
-  let voting: HotStuffLie | null = null;
-  return (event, step) => {
-    const effects = lie(event, step);
-    if (voting) return voting(event, () => effects);
-    if (state.highQC.view !== view) return effects;
-    voting = voteAfterEcho(view + 1, victims);
-    const sync = sendTo(victims, { type: 'SYNC', sync: syncInfoOf(state), asks: false });
-    return [...sync, ...voting(event, () => effects)];
-  };
-}
-
-/** The liar waits for its turn, and then proposes both words. */
-const tellTwoWords: LieKind = signedTwoWordsLie(
-  {
-    id: hotStuffLie.twoWords,
-    waitsFor: 'leading',
-    tellsWords: 'in its turn',
-    forecast: bftForecast,
-    convictedBy: ['E1'],
-  },
-  (writes, liar) => {
-    const held: Event<HotStuffMessage>[] = [];
-    let stage = awaitTurn(writes, liar, held);
-    const dispute = oneDispute<HotStuffMessage, HotStuffNote>((message) => {
-      if (!isProposal(message, liar)) return null;
-      const block = withSecondWrite(message.block, writes);
-      if (block && !dispute.hasBegun()) {
-        const voting = voteAfterEcho(block.view, writes.victims);
-        stage = withCertificateSent(block.view, writes.victims, liar, voting);
-      }
-      return block && withBlock(message, block, liar);
-    }, writes.tell);
-    return (event, step) => {
-      const effects = dispute.edit(stage(event, step));
-      const released = dispute.hasBegun() ? held.splice(0) : [];
-      return [...effects, ...released.flatMap((one) => dispute.edit(stage(one, step)))];
-    };
   },
 );
 

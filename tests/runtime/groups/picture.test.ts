@@ -1,11 +1,11 @@
 /** What well-formed lies in reports can make the wall show. */
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import {
-  groupLimits,
-  type GroupClusterReport,
-  type GroupReplicaReport,
-  type GroupStatus,
+import { groupLimits } from '#runtime/hall/group-limits.ts';
+import type {
+  GroupClusterReport,
+  GroupReplicaReport,
+  GroupStatus,
 } from '#runtime/hall/group-messages.ts';
 import { firstMemberProblem, groupFindingsOf, groupPictureOf } from '#runtime/groups/picture.ts';
 import { bytesOfJson } from '#runtime/host/wire.ts';

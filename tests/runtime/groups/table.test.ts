@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
-import { groupLimits } from '#runtime/hall/group-messages.ts';
+import { groupLimits } from '#runtime/hall/group-limits.ts';
 import { groupSeatsMin, groupSizeOf, groupSizes } from '#runtime/groups/rules.ts';
 import { GroupTableEditor, initialGroupTable } from '#runtime/groups/table.ts';
 import { roomMessageRules } from '#runtime/room/guard/message-table.ts';

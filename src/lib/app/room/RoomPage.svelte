@@ -35,6 +35,8 @@
   import TabTitle from './TabTitle.svelte';
   import RunningRoom from './RunningRoom.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
+  import ExperimentScreen from '#ui/screens/groups/experiments/ExperimentScreen.svelte';
+  import KeepScreenOnNote from '#ui/screens/room/KeepScreenOnNote.svelte';
   import { setSplitSheetOpener } from '#ui/screens/groups/split-sheet-context.ts';
   import { getApp } from '#app/shell/app-context.ts';
   import ActivityStartButtons from '#ui/screens/room/ActivityStartButtons.svelte';
@@ -194,6 +196,21 @@
     {:catch}
       <p class="entering" role="alert">The groups did not load. Check your network, and reload.</p>
     {/await}
+  {:else if selected.type === 'experiment' && groups?.experiment && app.groupActions}
+    <ExperimentScreen
+      {view}
+      {groups}
+      experiment={groups.experiment}
+      actions={app.groupActions}
+      nameOf={lessons.nameOf}
+      {onLeave}
+    >
+      {#snippet notes()}
+        {#if app.lifecycle.showsScreenNote}
+          <KeepScreenOnNote onRead={() => app.lifecycle.dismissScreenNote()} />
+        {/if}
+      {/snippet}
+    </ExperimentScreen>
   {:else if selected.type === 'slide'}
     <RoomSlide
       {screen}

@@ -13,6 +13,7 @@
   import RoomSheets from '#ui/screens/room/RoomSheets.svelte';
   import JoinButton from '#ui/screens/lobby/JoinButton.svelte';
   import PresenterButtons from '#features/workshop/ui/lessons/room/PresenterButtons.svelte';
+  import StepCommandButtons from '#features/workshop/ui/lessons/room/StepCommandButtons.svelte';
   import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
   import type { RoomScreen } from './room-screen.svelte.ts';
 
@@ -28,14 +29,21 @@
   const { screen, view, groups, actions, onSeat }: Props = $props();
   const { header, split } = $derived(view);
   const { controls, groupsItemStatus: agendaStatus } = $derived(screen.lessons);
+  const isInExperiment = $derived(split.plan?.experiment && !split.plan.isGathering);
   let sheet = $state<'invite' | null>(null);
 </script>
 
 {#snippet orders(number: number)}<GroupMembers {number} {split} {actions} />{/snippet}
 
-{#snippet groupButtons()}
+{#snippet groupControls()}
   {#if header.facilitator && split.plan}
     <GroupControls plan={split.plan} allowsLies={header.lies} {actions} quiet />
+  {/if}
+{/snippet}
+
+{#snippet groupButtons()}
+  {#if !isInExperiment}{@render groupControls()}{/if}
+  {#if header.facilitator && split.plan}
     <PeopleButton />
     <button
       class:back={!agendaStatus}
@@ -72,13 +80,24 @@
     {#if agendaStatus || !header.facilitator}
       <JoinButton {header} onInvite={() => (sheet = 'invite')} />
     {/if}
-    {#if agendaStatus}<PresenterButtons {controls} status={agendaStatus} />{/if}
+    <div class="lead row">
+      {#if isInExperiment}{@render groupControls()}{/if}
+      {#if agendaStatus}
+        <StepCommandButtons {controls} status={agendaStatus} />
+        <PresenterButtons {controls} status={agendaStatus} />
+      {/if}
+    </div>
   {/snippet}
 </GroupWall>
 <RoomSheets {sheet} {view} {actions} onClose={() => (sheet = null)} />
 
 <style>
-  .back {
+  .lead:empty {
+    display: none;
+  }
+
+  .back,
+  .lead {
     margin-left: auto;
   }
 </style>

@@ -48,6 +48,8 @@ export interface TabDisplayState {
 export interface TabScreenState extends TabDisplayState {
   /** Whether the main room is split into groups. */
   readonly isSplit: boolean;
+  /** Whether these groups do an experiment. */
+  readonly hasExperiment: boolean;
 }
 
 /** The kinds of content that the room's slide can show. */
@@ -62,6 +64,8 @@ type MemberContent =
   | { readonly type: 'slide'; readonly content: SlideContent; readonly offersControls: boolean }
   /** The running room with all its controls. */
   | { readonly type: 'room' }
+  /** The copies of the user's group, and at most one button. */
+  | { readonly type: 'experiment' }
   /** `groupWall` shows all groups. `groupWait` is the waiting screen until the cluster of the user's group runs. */
   | { readonly type: 'groupWall' | 'groupWait' }
   | { readonly type: 'wallLobby' | 'lobby' };
@@ -129,7 +133,8 @@ function memberScreenOf(member: MemberScreenState, display: TabScreenState): Mem
 /** Chooses the content of a member's screen. The first matching condition wins. */
 function contentOf(viewer: Viewer): MemberContent {
   const { isRemote, wantsControls, isRunning } = viewer;
-  if (viewer.isInGroup) return { type: isRunning ? 'room' : 'groupWait' };
+  if (viewer.isInGroup && !isRunning) return { type: 'groupWait' };
+  if (viewer.isInGroup) return { type: viewer.hasExperiment ? 'experiment' : 'room' };
   if (isBlanked(viewer)) return { type: 'blank' };
   if (isRemote) return { type: 'remote' };
   if (viewer.isSplit)

@@ -35,6 +35,7 @@ export class TabScreens {
     return selectScreen(place, this.current && screenStateOf(this.current, this.wantsControls), {
       ...display,
       isSplit: this.groups !== null,
+      hasExperiment: Boolean(this.groups?.experiment),
     });
   }
 

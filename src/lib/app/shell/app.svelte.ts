@@ -133,7 +133,10 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   }
 
   /** The actions that a person has in the main room while it is split into groups; `null` outside a room. */
-  get groupActions(): Pick<GroupFollower, 'choose' | 'answerRollCall'> | null {
+  get groupActions(): Pick<
+    GroupFollower,
+    'choose' | 'chooseWords' | 'playRole' | 'answerRollCall'
+  > | null {
     return this.#connection?.groups ?? null;
   }
 

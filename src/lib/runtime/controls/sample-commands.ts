@@ -7,6 +7,10 @@ export const offeredWords = ['soup', 'rice', 'tacos'] as const;
 const automaticWords = ['pizza', 'salad', 'pasta', 'curry', 'sushi'] as const;
 export const sampleWords: readonly string[] = [...automaticWords, ...offeredWords];
 
+/** The index of `text` in {@link offeredWords}; -1 for any other text. */
+export const offeredWordIndexOf = (text: string | null | undefined): number =>
+  offeredWords.findIndex((word) => word === text);
+
 /** Whether `text` is `lunch` or a sample word. Such a text is safe to show, even if a user wrote it. */
 export const isSampleText = (text: string): boolean =>
   text === lunchKey || sampleWords.includes(text);

@@ -9,6 +9,7 @@ import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { admissionOf } from '#signaling/rules/signed-policy.ts';
+import type { ExperimentResult } from '#runtime/hall/experiment-messages.ts';
 import type { HallHost } from '#runtime/hall/host.ts';
 import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
 import { randomBelowOf } from '#runtime/room/random.ts';
@@ -22,14 +23,15 @@ import {
   type GroupTable,
 } from '#runtime/room/split/table-schema.ts';
 import type { CoordinatorHandle } from '#runtime/room/split/handles.ts';
-import {
-  groupLimits,
-  type GroupAssignment,
-  type GroupBoard,
-  type GroupPlace,
-  type GroupResult,
-  type GroupStatus,
+import { groupLimits } from '#runtime/hall/group-limits.ts';
+import type {
+  GroupAssignment,
+  GroupBoard,
+  GroupPlace,
+  GroupStatus,
 } from '#runtime/hall/group-messages.ts';
+import { countsToCompare } from './experiments/results.ts';
+import { ExperimentSupervisor } from './experiments/supervisor.ts';
 import { pictureOfMembers } from './picture.ts';
 import { GroupSupervisor, type SupervisorContext } from './supervisor.ts';
 import { GroupTableEditor, initialGroupTable } from './table.ts';
@@ -70,6 +72,7 @@ export class GroupCoordinator implements CoordinatorHandle {
   /** The attendees at the last tick: members before hall guests, each in order of arrival. */
   #attendees: ReadonlyMap<MemberId, Attendee> = new Map();
   #supervisor = new GroupSupervisor();
+  #experiment = new ExperimentSupervisor();
   /** When each member of a group last sent a status, since this tab took over or woke up. */
   #attendance: { readonly since: number; readonly heardAt: Map<MemberId, number> } | null = null;
   #stopTicks: (() => void) | null = null;
@@ -101,8 +104,15 @@ export class GroupCoordinator implements CoordinatorHandle {
     return (this.#editor?.occupied.length ?? 0) > 0;
   }
 
-  get allResults(): readonly GroupResult[] {
-    return this.#editor?.allResults ?? [];
+  get results(): readonly ExperimentResult[] {
+    return this.#editor?.table.results ?? [];
+  }
+
+  get isUnderWay(): boolean {
+    const split = this.#session.roomConfig?.split;
+    const table = this.#current?.table;
+    if (!split?.experiment || split.isGathering) return false;
+    return table?.tries !== split.tries || table.isUnderWay;
   }
 
   get drawable(): readonly MemberId[] {
@@ -202,7 +212,7 @@ export class GroupCoordinator implements CoordinatorHandle {
       if (!this.#attendees.has(sender) || status.split !== split.id) this.#contacts.delete(sender);
     }
     const editor = this.#current ?? this.#edit(initialGroupTable(split, this.#editor?.table));
-    editor.setProtocol(split.protocol);
+    editor.follow(split);
     this.#applyRequests(editor);
     if (editor.table.isGathering && !split.isGathering) editor.start(this.drawable);
     const unplaced = this.#placeLatecomers(editor);
@@ -215,6 +225,7 @@ export class GroupCoordinator implements CoordinatorHandle {
     this.board = null;
     this.#contacts.clear();
     this.#supervisor = new GroupSupervisor();
+    this.#experiment = new ExperimentSupervisor();
     this.#attendance = null;
   }
 
@@ -292,11 +303,11 @@ export class GroupCoordinator implements CoordinatorHandle {
     };
     const groups = isGathering
       ? editor.occupied.map((group) => pictureOfMembers(group, 'gathering', context))
-      : this.#supervisor.review(editor, context);
+      : this.#experiment.review(editor, this.#supervisor.review(editor, context), context);
     const { title, instances, isUnordered } = protocolNamed(protocol);
     const verb = instances ? 'decide' : isUnordered ? 'run' : 'commit';
-    const results = isGathering ? [] : editor.results;
-    this.board = { protocol: title, verb, groups, isGathering, unplaced, results };
+    const counts = isGathering ? [] : countsToCompare(editor.table);
+    this.board = { protocol: title, verb, groups, isGathering, unplaced, counts };
     this.#boardAt = this.#now;
   }
 
@@ -344,8 +355,8 @@ export class GroupCoordinator implements CoordinatorHandle {
     }
   }
 
-  #placeIn({ protocol }: GroupTable, group: BreakoutGroup): GroupPlace | null {
-    const { number, code, members, former, confirmed } = group;
+  #placeIn({ protocol, experiment, tries }: GroupTable, group: BreakoutGroup): GroupPlace | null {
+    const { number, code, members, former, confirmed, trial } = group;
     const [first] = members;
     if (!first) return null;
     return {
@@ -357,6 +368,7 @@ export class GroupCoordinator implements CoordinatorHandle {
       absent: members.map(({ id }) => id).filter((id) => !this.#attendees.has(id)),
       removed: former.filter((id) => !this.#isAdmitted(id)),
       isBroken: Boolean(confirmed?.harm),
+      trial: experiment && { tries, ...trial },
     };
   }
 }

@@ -9,6 +9,8 @@ import type { RollCallStep } from '#runtime/hall/roll-call.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { repeatOnClock, type Clock } from '#runtime/platform/clock.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
+import type { ExperimentName, Trial, WordPair } from '#runtime/hall/experiment-messages.ts';
+import type { OwnRole } from './experiments/role-player.ts';
 import type { GroupEntry, GroupEntryHost } from './group-entry.ts';
 import {
   groupChoiceSchema,
@@ -41,6 +43,12 @@ export interface GroupChannel {
 /** What a screen shows while its room is split. */
 export interface GroupState {
   readonly instruction: string;
+  /** The running experiment, and this tab's group and role in it; `null` in free play. */
+  readonly experiment: {
+    readonly name: ExperimentName;
+    readonly trial: Trial | null;
+    readonly role: OwnRole | null;
+  } | null;
   /** Whether the coordinator has answered. */
   readonly isAnswered: boolean;
   readonly isCoordinatorHere: boolean;
@@ -143,6 +151,18 @@ export class GroupFollower {
     this.#update();
   }
 
+  /** Chooses the two words of this tab's lie in an experiment. */
+  chooseWords(words: WordPair): void {
+    this.entry?.player?.choose(words);
+    this.#update();
+  }
+
+  /** Presses the button of this tab's role in an experiment. */
+  playRole(): void {
+    this.entry?.player?.press();
+    this.#update();
+  }
+
   answerRollCall(code: string): void {
     this.#channel?.answerRollCall(code);
     this.#update();
@@ -200,8 +220,17 @@ export class GroupFollower {
 
   #publish(order: GroupOrder | null): void {
     const isCoordinatorHere = this.#channel?.isCoordinatorHere() ?? false;
+    const trial = this.#assignment?.place?.trial;
+    const isCurrent = trial && trial.tries === order?.tries;
     const state = order && {
       instruction: order.instruction,
+      experiment: order.experiment
+        ? {
+            name: order.experiment,
+            trial: isCurrent ? trial : null,
+            role: (isCurrent && this.entry?.player?.role) || null,
+          }
+        : null,
       isAnswered: this.#assignment !== null,
       isCoordinatorHere,
       place: this.#assignment?.place ?? null,

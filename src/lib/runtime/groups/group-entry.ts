@@ -21,6 +21,7 @@ import { repeatOnClock } from '#runtime/platform/clock.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { GroupMembership } from '#runtime/room/split/handles.ts';
 import { GroupCoordinator } from './coordinator.ts';
+import { RolePlayer } from './experiments/role-player.ts';
 import { GroupHealer } from './healer.ts';
 import type { GroupOrder, GroupPlace, GroupReport } from '#runtime/hall/group-messages.ts';
 import { GroupReporter } from './reporter.ts';
@@ -53,6 +54,8 @@ export class GroupEntry implements GroupMembership {
   readonly room: RoomEntry;
   /** The newest report for the coordinator; `null` until the tab is in the group's room. */
   report: GroupReport | null = null;
+  /** Plays this tab's roles in an experiment; `null` until the tab is in the group's room. */
+  player: RolePlayer | null = null;
   readonly #host: GroupEntryHost;
   /** A stub of the big room, with only the fields that {@link Moderation} reads. */
   readonly #bigRoom = {
@@ -122,11 +125,14 @@ export class GroupEntry implements GroupMembership {
     const reporter = new GroupReporter(handle);
     const healer = new GroupHealer(handle, reporter);
     const starter = session.id === session.founder ? new GroupStarter(handle, this, healer) : null;
+    const player = new RolePlayer(handle, this, reporter);
+    this.player = player;
     this.#host.onInside(handle);
     repeatOnClock(session.clock, tickMs, () => {
       this.#enforce(handle, healer);
       healer.tick(tickMs);
       starter?.tick();
+      player.tick(tickMs);
       const healing = healer.outcome && { heals: this.#heals, hasFailed: healer.outcome.hasFailed };
       this.report = {
         ...reporter.report(),

@@ -5,6 +5,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
+import { offeredWordIndexOf } from '#runtime/controls/sample-commands.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import { ForkDetector } from '#runtime/room/accountability/fork-detector.ts';
 import { findHarm } from '#runtime/room/accountability/harm.ts';
@@ -19,6 +20,16 @@ interface Progress {
   readonly reached: number;
   /** When `reached` last grew; `-Infinity` if it has not grown since this page first saw the replica. */
   readonly grewAt: number;
+  /** The first of `offeredWords` that the replica has executed. */
+  readonly says: number | undefined;
+}
+
+/** A replica that caught up by a snapshot has the word only in its last write. */
+function firstOfferedWordIn({ log, commitIndex, lastWrite }: ReplicaSummary): number | undefined {
+  const written = log.flatMap(({ index, batch: { command } }) =>
+    index <= commitIndex && command?.op === 'put' ? command.value : [],
+  );
+  return [...written, lastWrite?.value].map(offeredWordIndexOf).find((index) => index >= 0);
 }
 
 export class ClusterObserver {
@@ -37,11 +48,12 @@ export class ClusterObserver {
     const { clock, forensics } = this.#session;
     if (!this.run.setting.voters.includes(from)) return;
     const position = summary.instances?.open.instance ?? summary.commitIndex;
-    const { reached = position, grewAt = -Infinity } = this.#progress.get(from) ?? {};
+    const { reached = position, grewAt = -Infinity, says } = this.#progress.get(from) ?? {};
     this.#progress.set(from, {
       summary,
       reached: Math.max(reached, position),
       grewAt: position > reached ? clock.now() : grewAt,
+      says: says ?? firstOfferedWordIn(summary),
     });
     if (forensics.declarationOf(from).behaviours.length > 0) this.#forks.distrust(from);
     this.#forks.add(from, digests);
@@ -50,6 +62,11 @@ export class ClusterObserver {
 
   summaryOf(id: ReplicaId): ReplicaSummary | null {
     return this.#progress.get(id)?.summary ?? null;
+  }
+
+  /** The first of `offeredWords` that `id` has executed, as an index. Automatic writes use none of them. */
+  firstWordOf(id: ReplicaId): number | undefined {
+    return this.#progress.get(id)?.says;
   }
 
   /** Whether `id` has committed something new after `time`. Without consensus, each replica applies writes on its own. */

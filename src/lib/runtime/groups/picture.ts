@@ -10,15 +10,15 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { unknownName } from '#runtime/room/moderation/name-table.ts';
 import type { BreakoutGroup } from '#runtime/room/split/table-schema.ts';
-import {
-  groupLimits,
-  type GroupClusterReport,
-  type GroupPicture,
-  type GroupReplicaReport,
-  type GroupSeatPicture,
-  type GroupStatus,
+import { groupLimits } from '#runtime/hall/group-limits.ts';
+import type {
+  GroupClusterReport,
+  GroupPicture,
+  GroupReplicaReport,
+  GroupSeatPicture,
+  GroupStatus,
 } from '#runtime/hall/group-messages.ts';
-import { groupLiarsTolerated, groupQuorum } from './rules.ts';
+import { groupQuorum } from './rules.ts';
 import type { GroupFindings } from './table.ts';
 
 export interface GroupPictureContext {
@@ -98,7 +98,7 @@ export function pictureOfMembers(
 }
 
 /** The reports about one cluster. */
-interface Witnesses {
+export interface Witnesses {
   readonly cluster: GroupClusterReport;
   readonly reports: ReadonlyMap<MemberId, GroupClusterReport>;
   /** By seat: the member whose tab runs the replica, and its report. Bots run in the first member's tab. */
@@ -108,7 +108,7 @@ interface Witnesses {
   readonly confirm: (claims: (report: GroupClusterReport) => boolean, least?: number) => boolean;
 }
 
-function witnessesOf(group: BreakoutGroup, context: GroupPictureContext): Witnesses | null {
+export function witnessesOf(group: BreakoutGroup, context: GroupPictureContext): Witnesses | null {
   const all = reportsOf(group, context);
   const members = countMembers(group, context);
   const cluster = agreedCluster(group, all, members);
@@ -208,26 +208,12 @@ export function groupFindingsOf(
 ): GroupFindings | null {
   const witnesses = witnessesOf(group, context);
   if (!witnesses?.confirm(() => true)) return null;
-  const { cluster, replicas, confirm } = witnesses;
-  const tolerated = groupLiarsTolerated(context.protocol, cluster.seats.length);
-  const hadLiar = confirm(({ liars }) => liars > 0);
-  const crashed = replicas.flatMap((one) => (one?.condition === 'crashed' ? one : []));
-  const tally = {
-    // The report of a crashed replica has the leader that it knew last.
-    replacedLeader: picture.leader !== null && crashed.some(({ seat, leader }) => seat === leader),
-    lostQuorum: replicas.length - crashed.length < groupQuorum(context.protocol, replicas.length),
-    hadLiar,
-    wasBeyondTolerance: tolerated > 0 && confirm(({ liars }) => liars > tolerated),
-    wasBroken: hadLiar && isBrokenGroup(picture),
-    convicted: cluster.seats
-      .map((id, seat) => id ?? `bot ${group.number}.${seat}`)
-      .filter((_, seat) => picture.seats[seat]?.liar === 'convicted'),
-  };
+  const { cluster } = witnesses;
   const voters = group.members.filter(
     ({ id, keepsVote }) => cluster.seats.includes(id) && (keepsVote || witnesses.reports.has(id)),
   );
   const confirmed = { digest: digestOf(cluster), harm: harmOf(group, picture.seats, witnesses) };
-  return { tally, confirmed, voters: voters.map(({ id }) => id) };
+  return { confirmed, voters: voters.map(({ id }) => id) };
 }
 
 /** The leader that is named most often. No majority is required: with rotating leaders, the reports disagree. */

@@ -3,7 +3,13 @@ import * as v from 'valibot';
 import { botNameSchema } from '#runtime/room/config/room-config.ts';
 import { turnMsOf } from '#runtime/room/writing/turns.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
-import type { GroupReplicaReport, GroupReport } from '#runtime/hall/group-messages.ts';
+import { offeredWordIndexOf } from '#runtime/controls/sample-commands.ts';
+import { wordPairSchema } from '#runtime/hall/experiment-messages.ts';
+import type {
+  GroupClusterReport,
+  GroupReplicaReport,
+  GroupReport,
+} from '#runtime/hall/group-messages.ts';
 import { ClusterObserver } from './observer.ts';
 
 /** A replica counts as committing if it has committed within this many turns of the room's automatic writes, rests aside. */
@@ -36,6 +42,7 @@ export class GroupReporter {
     if (!observer) return { code, cluster: null };
     const { run } = observer;
     const { cluster, voters } = run.setting;
+    const told = bots.sessions.map(toldWordsOf).find(Boolean);
     return {
       code,
       cluster: {
@@ -53,6 +60,7 @@ export class GroupReporter {
         liars: observer.liars,
         harm: observer.harm,
         isNext: roomConfig?.next?.draft.roster.some(({ id }) => id === session.id) ?? false,
+        ...(told && { told }),
       },
     };
   }
@@ -79,13 +87,28 @@ function replicaReportOf(member: ScreenSession, observer: ClusterObserver): Grou
   const commits = observer.hasCommittedSince(member.id, recently);
   const condition = conditionOf(member, observer);
   const isNew = condition === 'running' && !commits && enteredAt > recently;
+  const says = observer.firstWordOf(member.id);
   return {
     seat: voters.indexOf(member.id),
     condition: isNew ? 'starting' : condition,
     leader: leader && voters.includes(leader) ? voters.indexOf(leader) : null,
     commits,
     lies: member.forensics.isLying,
+    ...(says !== undefined && { says }),
   };
+}
+
+/** The sample words of this member's lie, once its replica has sent the second one. */
+function toldWordsOf({ forensics }: ScreenSession): GroupClusterReport['told'] {
+  const lie = forensics.lying.find(({ words }) => words);
+  const words = lie?.words?.map(offeredWordIndexOf);
+  const report = forensics.lies.find(
+    ({ what, sent }) =>
+      what === lie?.what && sent.some(({ carries, subject }) => carries ?? subject),
+  );
+  if (!report || !v.is(wordPairSchema, words)) return undefined;
+  const hasVoted = report.sent.some(({ subject }) => subject?.act === 'vote');
+  return { words, as: hasVoted ? 'votes' : 'proposals' };
 }
 
 function conditionOf(

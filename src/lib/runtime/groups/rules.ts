@@ -15,7 +15,7 @@ import {
 } from '#runtime/room/config/room-config.ts';
 import { liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import { groupLimits } from '#runtime/hall/group-messages.ts';
+import { groupLimits } from '#runtime/hall/group-limits.ts';
 
 /** Bots fill a group up to this many seats: the fewest with which one replica may fail. */
 export const groupSeatsMin = (protocol: RoomProtocolName): number =>

@@ -38,8 +38,9 @@ export class GroupStarter {
     const { run, roomConfig, clock } = this.#handle.session;
     if (this.#isOrdering) return;
     this.#followOrders();
-    // A new epoch would hide what a lie has done.
-    if (this.#group.place.isBroken) return;
+    // A new epoch would hide what a lie has done, or take the roles of an experiment away.
+    const { isBroken, trial } = this.#group.place;
+    if (isBroken || (trial?.deal && !trial.outcome)) return;
     const now = clock.now();
     const hasQuorum = this.#hasQuorum();
     if (hasQuorum && this.#healer.wantsNewEpoch) return this.#beginOrder('carried');

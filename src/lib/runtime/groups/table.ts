@@ -3,23 +3,18 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { generateRoomCode, shuffledCopy, type RandomBelow } from '#runtime/room/random.ts';
-import type {
-  BreakoutGroup,
-  GroupTable,
-  ProtocolTallies,
-  GroupTally,
-} from '#runtime/room/split/table-schema.ts';
+import type { BreakoutGroup, GroupTable } from '#runtime/room/split/table-schema.ts';
 import {
-  groupLimits,
-  resultHasLies,
-  type GroupChoice,
-  type GroupRefusal,
-  type GroupResult,
-} from '#runtime/hall/group-messages.ts';
+  groupsDoneIn,
+  type ExperimentName,
+  type Trial,
+} from '#runtime/hall/experiment-messages.ts';
+import { groupLimits } from '#runtime/hall/group-limits.ts';
+import type { GroupChoice, GroupRefusal } from '#runtime/hall/group-messages.ts';
+import { experimentResultOf } from './experiments/results.ts';
 import { groupSizeOf, groupSizes } from './rules.ts';
-import { groupResultOf, hasFaults, mergeTallies } from './tally.ts';
 
-const { groupsMax, seatsMax, movesMax, formerMax, earlierProtocolsMax } = groupLimits;
+const { groupsMax, seatsMax, movesMax, formerMax } = groupLimits;
 /** When the clusters start, a group of fewer people is joined with others. */
 const peopleMin = 3;
 
@@ -27,7 +22,6 @@ type Member = BreakoutGroup['members'][number];
 
 /** What most members of a group confirm about its present cluster. */
 export interface GroupFindings {
-  readonly tally: GroupTally;
   readonly confirmed: BreakoutGroup['confirmed'];
   /** The members who have a seat, and have reported from it. */
   readonly voters: readonly MemberId[];
@@ -53,24 +47,37 @@ const newMember = (id: MemberId): Member => ({
 });
 const drawnMember = (id: MemberId): Member => ({ ...newMember(id), isDrawn: true });
 
-/** The table with which a split begins. It keeps the groups and the counts of the room's `last` split. */
+const emptyTrial: Trial = { deal: null, outcome: null, lie: null };
+
+/** What the order wants all groups to run. */
+interface OrderedPlan {
+  readonly protocol: RoomProtocolName;
+  readonly experiment?: ExperimentName;
+  readonly tries: number;
+}
+
+/** The table with which a split begins. It keeps the groups and the results of the room's `last` split. */
 export function initialGroupTable(
   split: { readonly id: number; readonly protocol: RoomProtocolName },
   last?: GroupTable,
 ): GroupTable {
-  const { protocol = split.protocol, earlier = [], groups = [] } = last ?? {};
+  const { results = [], groups = [] } = last ?? {};
   const kept = groups.map((group) => ({
     ...group,
     members: group.members.map(({ id }) => drawnMember(id)),
     confirmed: null,
+    trial: emptyTrial,
   }));
   return {
     split: split.id,
     version: 0,
-    protocol,
+    protocol: split.protocol,
     isGathering: true,
     heals: 0,
-    earlier,
+    experiment: null,
+    tries: 0,
+    isUnderWay: false,
+    results,
     groups: kept,
   };
 }
@@ -97,19 +104,6 @@ export class GroupTableEditor {
     return this.table.groups.filter(({ members }) => members.length > 0);
   }
 
-  /** The results to compare, the present protocol's last. Empty until there is something to count. */
-  get results(): readonly GroupResult[] {
-    const earlier = this.table.earlier.map(groupResultOf).findLast(resultHasLies);
-    const present = this.#tallies;
-    if (earlier) return [earlier, groupResultOf(present)];
-    return hasFaults(present) ? [groupResultOf(present)] : [];
-  }
-
-  /** The results of all protocols that had something to count, the present one's last. */
-  get allResults(): readonly GroupResult[] {
-    return [...this.table.earlier, this.#tallies].filter(hasFaults).map(groupResultOf);
-  }
-
   groupOf(id: MemberId): BreakoutGroup | undefined {
     return this.#groupOf.get(id);
   }
@@ -130,7 +124,7 @@ export class GroupTableEditor {
         this.#add(drawnMember(id), group);
     }
     if (rest.length >= peopleMin || this.occupied.length === 0) this.#draw(rest);
-    for (const group of this.occupied) this.#form(group);
+    for (const group of this.occupied) this.form(group);
     this.table.isGathering = false;
     this.table.version++;
   }
@@ -161,6 +155,7 @@ export class GroupTableEditor {
     const member = from?.members.find((one) => one.id === id) ?? newMember(id);
     if (!to) return 'no such group';
     if (to === from) return null;
+    if (from && this.table.experiment && !this.table.isGathering) return 'experiment';
     if (member.moves >= movesMax) return 'too many moves';
     if (this.#presentIn(to) >= seatsMax) return 'full';
     if (from?.confirmed?.harm && from.members[0] === member) return 'broken';
@@ -179,7 +174,8 @@ export class GroupTableEditor {
     group.former = [...group.former, id].slice(-formerMax);
     this.#groupOf.delete(id);
     this.table.version++;
-    if (wasFirst) this.#form(group);
+    if (wasFirst) this.form(group);
+    this.#count();
   }
 
   /** Re-forms `group` in a new room. Another member becomes its founder, if one is present. */
@@ -187,28 +183,43 @@ export class GroupTableEditor {
     const [first, ...others] = group.members;
     if (!first) return;
     group.members = [...others, { ...first, hasFailed: true }];
-    this.#form(group);
+    this.form(group);
   }
 
-  /** Changes the protocol and re-forms all groups, so that the change does not depend on their first members. */
-  setProtocol(protocol: RoomProtocolName): void {
-    if (protocol === this.table.protocol) return;
-    const all = [...this.table.earlier, this.#tallies].filter(hasFaults);
-    // A protocol that the groups have run before continues its count.
-    const resumed = all.find((one) => one.protocol === protocol);
-    this.table.earlier = all.filter((one) => one !== resumed).slice(-earlierProtocolsMax);
-    this.table.protocol = protocol;
+  /**
+   * Follows a change of the protocol, of the experiment, or of its try. All groups are re-formed, so that no earlier
+   * fault stays, and the change does not depend on their first members.
+   */
+  follow({ protocol, experiment, tries }: OrderedPlan): void {
+    const plan = { protocol, experiment: experiment ?? null, tries };
+    if (isSame({ ...this.table, ...plan }, this.table)) return;
+    Object.assign(this.table, plan, { isUnderWay: experiment !== undefined });
     this.table.version++;
     for (const group of this.table.groups) {
-      group.tally = resumed?.tallies[group.number - 1] ?? null;
-      this.#form(group);
+      group.trial = emptyTrial;
+      // The first member leads PBFT's first view, so each try gives that role to another person.
+      if (experiment) group.members = [...group.members.slice(1), ...group.members.slice(0, 1)];
+      this.form(group);
     }
+    this.#count();
+  }
+
+  /** Remembers how far `group` has come in the running try. */
+  recordTrial(group: BreakoutGroup, trial: Trial): void {
+    if (isSame(trial, group.trial)) return;
+    group.trial = trial;
+    this.table.version++;
+    this.#count();
+  }
+
+  setUnderWay(isUnderWay: boolean): void {
+    if (isUnderWay !== this.table.isUnderWay) this.table.version++;
+    this.table.isUnderWay = isUnderWay;
   }
 
   /** Remembers what most members of `group` have confirmed about its present cluster. */
-  record(group: BreakoutGroup, { tally, confirmed, voters }: GroupFindings): void {
+  record(group: BreakoutGroup, { confirmed, voters }: GroupFindings): void {
     const before = structuredClone(group);
-    group.tally = mergeTallies(group.tally ?? tally, tally);
     group.confirmed = confirmed;
     for (const member of group.members) member.keepsVote = voters.includes(member.id);
     if (!isSame(group, before)) this.table.version++;
@@ -228,13 +239,14 @@ export class GroupTableEditor {
     this.table.version++;
   }
 
-  /** A group without members still counts if it had a liar. */
-  get #tallies(): ProtocolTallies {
-    const { protocol, groups } = this.table;
-    const tallies = groups.map(({ members, tally }) =>
-      members.length > 0 || tally?.hadLiar ? tally : null,
-    );
-    return { protocol, tallies };
+  /** Updates the result of the running experiment. That of an earlier try stays until a group is done. */
+  #count(): void {
+    const { experiment, groups, results } = this.table;
+    if (!experiment) return;
+    const result = experimentResultOf(experiment, groups);
+    const others = results.filter(({ count }) => count.experiment !== experiment);
+    const isFirstTry = others.length === results.length;
+    if (isFirstTry || groupsDoneIn(result.count) > 0) this.table.results = [...others, result];
   }
 
   #moveToNewGroup(id: MemberId): GroupRefusal | null {
@@ -281,8 +293,8 @@ export class GroupTableEditor {
     }
   }
 
-  /** Gives `group` a new room, and so an empty store. */
-  #form(group: BreakoutGroup): void {
+  /** Gives `group` a new room, and so an empty store. A result of the running try stays. */
+  form(group: BreakoutGroup): void {
     const { isReady, isPresent, below } = this.#context;
     const { members } = group;
     const first =
@@ -294,6 +306,7 @@ export class GroupTableEditor {
     group.former = [];
     group.confirmed = null;
     group.isHealing = false;
+    if (!group.trial.outcome) group.trial = emptyTrial;
     for (const member of members) member.keepsVote &&= isPresent(member.id);
     this.table.version++;
   }
@@ -321,7 +334,7 @@ export class GroupTableEditor {
       former: [],
       confirmed: null,
       isHealing: false,
-      tally: unused?.tally ?? null,
+      trial: emptyTrial,
     };
     groups[number - 1] = group;
     return group;

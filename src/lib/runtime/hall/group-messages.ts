@@ -8,36 +8,17 @@ import {
 } from '#protocols/shared/contract/display/summary.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
-
-export const groupLimits = {
-  /** The wall has no space to draw more clusters than this. */
-  groupsMax: 64,
-  /** The most people in a group, which is also the most seats in its cluster. */
-  seatsMax: 7,
-  /** How often one person may change groups while the clusters run. Each move starts a new epoch in two groups. */
-  movesMax: 3,
-  /** How many former members a group remembers, so that it can hide their values if they are removed later. */
-  formerMax: 16,
-  /** The most screens that get the board, besides the facilitators'. Anybody can claim to be a screen. */
-  screensMax: 4,
-  /** The facilitators keep the counts of this many earlier protocols. */
-  earlierProtocolsMax: 2,
-  instructionCharactersMax: 120,
-  /** Names on the board are cut to this length, so that the largest board fits in one frame. */
-  nameCharactersMax: 16,
-} as const;
+import {
+  experimentCountsSchema,
+  experimentNameSchema,
+  trialSchema,
+  wordIndexSchema,
+  wordPairSchema,
+} from './experiment-messages.ts';
+import { groupLimits, groupNumberSchema, perSeat, seatIndexSchema } from './group-limits.ts';
 
 type Of<S extends v.GenericSchema> = DeepReadonly<v.InferOutput<S>>;
 
-const perSeat = <S extends v.GenericSchema>(item: S) =>
-  v.pipe(v.array(item), v.maxLength(groupLimits.seatsMax));
-const seatIndexSchema = v.pipe(integerSchema, v.maxValue(groupLimits.seatsMax - 1));
-
-export const groupNumberSchema = v.pipe(
-  integerSchema,
-  v.minValue(1),
-  v.maxValue(groupLimits.groupsMax),
-);
 /** The number of a group to join, or `new` to open one. */
 export const groupChoiceSchema = v.union([groupNumberSchema, v.literal('new')]);
 export type GroupChoice = Of<typeof groupChoiceSchema>;
@@ -55,11 +36,15 @@ export const groupSplitEntries = {
   instruction: textSchema(groupLimits.instructionCharactersMax),
   /** A counter that changes each time a facilitator presses *Heal all groups*. */
   heals: integerSchema,
+  /** The experiment that the groups do. Without one they play freely, and nothing is counted. */
+  experiment: v.exactOptional(experimentNameSchema),
+  /** A counter that changes with each try of an experiment. */
+  tries: integerSchema,
 };
 
 export const groupOrderSchema = v.strictObject({
   ...groupSplitEntries,
-  /** The next three fields are copied from the big room's config. */
+  /** The next three fields are copied from the big room's config. An experiment always allows its lies. */
   lies: v.boolean(),
   recorded: v.boolean(),
   hidden: v.pipe(v.array(textSchema(16)), v.maxLength(256)),
@@ -93,6 +78,8 @@ const replicaReportSchema = v.strictObject({
   commits: v.boolean(),
   /** Whether the replica's own tab declares that it lies. */
   lies: v.boolean(),
+  /** The first sample word that the replica has executed. In an experiment, only a lie writes one. */
+  says: v.exactOptional(wordIndexSchema),
 });
 export type GroupReplicaReport = Of<typeof replicaReportSchema>;
 
@@ -112,6 +99,10 @@ const clusterReportSchema = v.strictObject({
   harm: groupHarmSchema,
   /** Whether the sender has a seat in the next epoch, which starts when this one ends. */
   isNext: v.boolean(),
+  /** The two sample words that a replica of the sender's tab has told. A backup of PBFT can only vote for them. */
+  told: v.exactOptional(
+    v.strictObject({ words: wordPairSchema, as: v.picklist(['proposals', 'votes']) }),
+  ),
 });
 export type GroupClusterReport = Of<typeof clusterReportSchema>;
 
@@ -155,6 +146,8 @@ export const groupPlaceSchema = v.strictObject({
   removed: formerMembersSchema,
   /** Whether the wall shows a fork or a stopped replica. The seats then stay as they are until a healing. */
   isBroken: v.boolean(),
+  /** The group's part in the try that the order counts as `tries`; `null` in free play. */
+  trial: v.nullable(v.strictObject({ tries: integerSchema, ...trialSchema.entries })),
 });
 export type GroupPlace = Of<typeof groupPlaceSchema>;
 
@@ -188,30 +181,10 @@ const pictureSchema = v.strictObject({
   leader: v.nullable(seatIndexSchema),
   /** The number of members who send reports, but have no seat in this cluster. */
   unseated: integerSchema,
+  /** Set if the group has done the running experiment. */
+  isDone: v.exactOptional(v.literal(true)),
 });
 export type GroupPicture = Of<typeof pictureSchema>;
-
-/** What crashes and lies have done under one protocol. Each group counts once, however often it was healed. */
-const groupResultSchema = v.strictObject({
-  /** The protocol's display name. */
-  protocol: textSchema(64),
-  /** How many of all groups replaced a crashed leader, and how many lost their quorum by crashes. */
-  replacedLeader: integerSchema,
-  lostQuorum: integerSchema,
-  /** The groups that have run a cluster, without those of `beyondTolerance`. */
-  clusters: integerSchema,
-  /** How many of `clusters` had a liar, and how many of those then forked or had a stopped replica. */
-  withLiar: integerSchema,
-  broken: integerSchema,
-  /** The groups that tolerated a liar, but had too many. */
-  beyondTolerance: v.strictObject({ clusters: integerSchema, broken: integerSchema }),
-  /** The convicted liars of all groups. */
-  convicted: integerSchema,
-});
-export type GroupResult = Of<typeof groupResultSchema>;
-
-export const resultHasLies = ({ withLiar, beyondTolerance }: GroupResult): boolean =>
-  withLiar + beyondTolerance.clusters > 0;
 
 const boardSchema = v.strictObject({
   /** The protocol's display name. */
@@ -224,8 +197,8 @@ const boardSchema = v.strictObject({
   isGathering: v.boolean(),
   /** The number of people who have no group: they have not chosen one yet, or all groups are full. */
   unplaced: integerSchema,
-  /** The result of the last protocol under which somebody lied, and then that of this one. Empty until there is something to count. */
-  results: v.pipe(v.array(groupResultSchema), v.maxLength(2)),
+  /** The count of the running try, after those of the experiments to compare it with. Empty in free play. */
+  counts: experimentCountsSchema,
 });
 /** The overview of all groups that a wall shows. It contains no room codes and no member ids. */
 export type GroupBoard = Of<typeof boardSchema>;
@@ -236,6 +209,7 @@ const refusalSchema = v.picklist([
   'full',
   'broken',
   'too many moves',
+  'experiment',
 ]);
 export type GroupRefusal = Of<typeof refusalSchema>;
 

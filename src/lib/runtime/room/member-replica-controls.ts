@@ -25,6 +25,8 @@ export type ReplicaControlsEvent =
 
 interface TabControlsOptions {
   readonly emit: (event: ReplicaControlsEvent) => void;
+  /** Whether the member's group does an experiment. */
+  readonly isInExperiment: () => boolean;
   /** Called before each action. */
   readonly onAction: (action: ReplicaAction) => void;
   /** Broadcasts the settings of this replica. */
@@ -66,7 +68,13 @@ export class MemberReplicaControls implements ReplicaControls {
     return { faults: this.#session.mesh.ownFaults, ...this.#device };
   }
 
+  /** Refuses all actions during an experiment, whichever button or key asks for them. */
   perform(action: ReplicaAction): void {
+    if (!this.#options.isInExperiment()) this.performRole(action);
+  }
+
+  /** Performs an action that an experiment has dealt to this member. */
+  performRole(action: ReplicaAction): void {
     const { run, forensics } = this.#session;
     this.#options.onAction(action);
     switch (action.type) {

@@ -3,15 +3,16 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 import type { Activity } from './activity.ts';
-import type { RoomConfigStoreOptions } from './config/config-store.ts';
+import type { GroupMembership } from './split/handles.ts';
 import type { SeatFileOptions } from './files/seat-file.ts';
 import type { TabLagReport } from './messages.ts';
 import type { LinkDialer } from './relays/relay-manager.ts';
 import type { Seat } from './seats/seats.ts';
 import type { DeviceCapabilities, MemberPlatform } from '#runtime/tab/member-platform.ts';
 
-export interface SessionOptions
-  extends Pick<SeatFileOptions, 'draft'>, Pick<RoomConfigStoreOptions, 'group'> {
+export interface SessionOptions extends Pick<SeatFileOptions, 'draft'> {
+  /** Set only in a breakout group's room. */
+  readonly group?: Pick<GroupMembership, 'allows' | 'order'> | null;
   readonly platform: MemberPlatform;
   readonly seat: Seat;
   readonly mesh: FaultyMesh;

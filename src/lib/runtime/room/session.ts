@@ -161,6 +161,7 @@ export class RoomSession implements RoomHandle {
     const { emit, send } = parts;
     this.controls = new MemberReplicaControls(this, {
       emit,
+      isInExperiment: () => this.#options.group?.order.experiment !== undefined,
       onAction: (action) => this.writer.idle.noteAction(action),
       declare: () => {
         this.#declare();

@@ -2,11 +2,8 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import {
-  groupLimits,
-  type GroupPicture,
-  type GroupSeatPicture,
-} from '#runtime/hall/group-messages.ts';
+import { groupLimits } from '#runtime/hall/group-limits.ts';
+import type { GroupPicture, GroupSeatPicture } from '#runtime/hall/group-messages.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';

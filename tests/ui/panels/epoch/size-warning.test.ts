@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { roomProtocolNames, type RoomProtocolName } from '#protocols/registry.ts';
-import { groupLimits } from '#runtime/hall/group-messages.ts';
+import { groupLimits } from '#runtime/hall/group-limits.ts';
 import SizeWarning from '#ui/panels/epoch/SizeWarning.svelte';
 import { renderToText } from '../../../room-simulation/stories/helpers/components.ts';
 

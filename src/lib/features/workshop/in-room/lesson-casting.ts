@@ -31,12 +31,19 @@ export class LessonCasting {
     this.#seatRotation = new SeatRotation(handle);
   }
 
-  /** Appends the people of `cast` to `players`, sorted by id so that the order does not reveal their roles. */
-  withPlayersOf(cast: LessonRun['cast'], players: Workshop['players'] = []) {
-    const { members } = this.#handle.room;
-    const added = sortedById(cast).flatMap(({ id, isBot }) => {
-      const name = members.get(id)?.name;
-      return name && !isBot ? { id, name } : [];
+  /**
+   * Appends the people whom the slides of `run` name to `players`: its cast, or those of a group's lie. They are sorted by
+   * id, so that the order does not reveal their roles.
+   */
+  withPlayersOf(run: LessonRun | null, players: Workshop['players'] = []) {
+    const { room, hall } = this.#handle;
+    const people = [
+      ...(run?.cast.filter(({ isBot }) => !isBot) ?? []),
+      ...(run?.groupResults?.lie?.seats.flatMap(({ id }) => (id ? { id } : [])) ?? []),
+    ];
+    const added = sortedById(people).flatMap(({ id }) => {
+      const name = room.members.get(id)?.name ?? hall.guests.find((one) => one.id === id)?.name;
+      return name ? { id, name } : [];
     });
     const others = players.filter(({ id }) => !added.some((one) => one.id === id));
     return [...others, ...added].slice(-lessonLimits.playersMax);

@@ -25,11 +25,11 @@ import {
   lessonPageHistorySchema,
   appendLessonPage,
 } from '#features/workshop/lessons/runner/page-history.ts';
-import { isUnexpectedResult } from '#features/workshop/lessons/lesson-run.ts';
+import { isGroupsTurn, isUnexpectedResult } from '#features/workshop/lessons/lesson-run.ts';
 import { simulatedEpoch } from '#features/workshop/lessons/runner/simulated-steps.ts';
 import { StepDurations } from '#features/workshop/lessons/runner/step-durations.ts';
 import {
-  groupPlanOf,
+  directGroupPlanOf,
   publicItemTitleOf,
   type LessonChoice,
 } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
@@ -139,7 +139,10 @@ export class LessonCommandHandler {
         return controller.showEarlier(undefined);
       case 'closeVote':
         return controller.next();
+      case 'tryAgain':
+        return controller.startGroups();
       case 'skip':
+        if (context.isSplit) return this.#next(context);
         return context.run?.item?.type === 'groups' ? controller.skipGroups() : controller.next();
       case 'askAgain':
         return controller.askAgain();
@@ -169,7 +172,7 @@ export class LessonCommandHandler {
       this.#start({ choice: { agenda, index: 0 }, isScored, isByName, holder: null }, context);
     else if (context.run?.phase === 'ask' && !context.progress.isCounting)
       controller.startCountdown();
-    else if (context.run?.item?.type === 'groups') controller.gather(context.run.item);
+    else if (context.run && isGroupsTurn(context.run)) controller.startGroups();
     else controller.next();
   }
 
@@ -182,14 +185,14 @@ export class LessonCommandHandler {
     else controller.showEarlier(this.#adjacentPages.before);
   }
 
-  /** While the groups work on an item: the item after or before it, if that is for groups too. */
+  /** While the groups work on an item: the item after or before it, if no slide stands between the two. */
   #adjacentInstruction(offset: 1 | -1): LessonChoice | null {
     const { isSplit, workshop } = this.#controller;
     const { agenda, run, earlier } = workshop;
     if (!isSplit || earlier || !agenda || run?.item?.type !== 'groups' || !run.place) return null;
-    if (this.#gathering) return null;
+    if (this.#gathering || !directGroupPlanOf(run.item)) return null;
     const index = run.place.index + offset;
-    return groupPlanOf(agenda.items[index]) && { agenda, index };
+    return directGroupPlanOf(agenda.items[index]) && { agenda, index };
   }
 
   /** Starts a lesson or an agenda item. A different agenda resets the elapsed time and the history of pages. */
@@ -244,12 +247,13 @@ export class LessonCommandHandler {
     return { seconds, left: Math.max(0, seconds - passed) };
   }
 
-  #nextLabel({ run, earlier, progress, isSplit }: LecturerCommandContext): string {
+  #nextLabel({ run, earlier, progress, isSplit, isUnderWay }: LecturerCommandContext): string {
     if (this.#gathering) return 'Start the clusters';
+    if (isUnderWay) return 'Wait for the groups';
     if (isSplit) return this.#adjacentInstruction(1) ? 'Next instruction' : 'Bring everybody back';
     if (earlier) return 'Forward';
     if (!run) return 'Start the agenda';
-    if (run.item?.type === 'groups') return 'Split into groups';
+    if (isGroupsTurn(run)) return 'Split into groups';
     if (stepAdvancesByItself(run)) return progress.isSlow ? 'Skip' : 'Wait for the result';
     if (isUnexpectedResult(run))
       return run.results.at(-1)?.isSimulated ? 'End the lesson' : 'Show a simulated run';
@@ -294,6 +298,7 @@ export class LessonCommandHandler {
       isSlow,
       isSplit,
       !this.#gathering,
+      room.roomConfig?.split?.tries,
     ];
     const key = [...parts, earlier?.turn, earlier?.phase].join(' ');
     const now = room.clock.now();
@@ -306,6 +311,8 @@ export class LessonCommandHandler {
       isOn,
       isBusy,
       isSplit,
+      isGathering: this.#gathering !== null,
+      isUnderWay: this.#handle.groups.isUnderWay,
       isPrepared: workshop.agenda !== null && this.#history.began === null,
       earlier,
       hasPageBefore: isOn && this.#adjacentPages.before !== undefined,

@@ -6,7 +6,7 @@ import {
   lessonFromItem,
   withRightAnswer,
 } from '#features/workshop/lessons/agenda/agenda-lesson.ts';
-import type { Agenda, AgendaItem, GroupsItem } from '#features/workshop/lessons/agenda/agenda.ts';
+import type { Agenda, AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonOf } from '#features/workshop/lessons/content/index.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -35,6 +35,7 @@ import {
 import type { AudienceVote } from '#runtime/hall/content.ts';
 import {
   hasSecretCards,
+  isGroupsTurn,
   isQuestionPhase,
   isStepRunning,
   isUnexpectedResult,
@@ -52,11 +53,13 @@ import {
   voteCountsOf,
   unfinishedLessonRecord,
 } from '#features/workshop/lessons/votes/vote-state.ts';
+import { withGroupResults } from '#features/workshop/lessons/agenda/experiments.ts';
 import { withGroupRecord } from '#features/workshop/lessons/summary.ts';
 import { recountedWorkshop } from '#features/workshop/lessons/votes/recount.ts';
 import {
   choiceForOnePerson,
   chosenItemOf,
+  directGroupPlanOf,
   groupPlanOf,
   resolveLessonChoice,
   type LessonChoice,
@@ -172,7 +175,7 @@ export class WorkshopController {
   /** The records of all finished lessons and of the groups, plus a partial record of the running lesson. */
   get records(): readonly LessonRecord[] {
     const { run, past: lessons } = recountedWorkshop(this.workshop, this.ballots);
-    const past = withGroupRecord(lessons, this.#handle.groups.allResults);
+    const past = withGroupRecord(lessons, this.#handle.groups.results, this.workshop.agenda);
     const lesson = lessonOf(run);
     if (!run || !lesson || run.phase === 'verdict') return past;
     const record = unfinishedLessonRecord(lesson, publicLessonRun(lesson, run), this.ballots);
@@ -235,13 +238,14 @@ export class WorkshopController {
     const { room, facilitator } = this.#handle;
     const split = room.roomConfig?.split;
     if (!split) return false;
-    const plan = groupPlanOf(item);
+    const plan = directGroupPlanOf(item);
     if (!plan) {
       await facilitator.callBack();
       return false;
     }
-    // Another protocol starts new clusters, which need no healing.
-    if (plan.protocol === split.protocol && !split.isGathering) await facilitator.healGroups();
+    // Another protocol and an experiment start new clusters, which need no healing.
+    const keepsClusters = plan.protocol === split.protocol && !plan.experiment && !split.experiment;
+    if (keepsClusters && !split.isGathering) await facilitator.healGroups();
     await facilitator.gather(plan);
     return true;
   }
@@ -293,12 +297,20 @@ export class WorkshopController {
     else void this.start({ agenda, index }, { isScored, isByName, holder: null });
   }
 
-  gather(item: GroupsItem): void {
+  /**
+   * Sends people into their groups, or begins another try of the running item's experiment. Its slides then follow
+   * again. People choose their groups only before the first experiment.
+   */
+  startGroups(): void {
+    const { run } = this;
+    const plan = run?.item?.type === 'groups' && groupPlanOf(run.item);
+    if (!run || !plan) return;
     void this.#enqueue(async () => {
-      const plan = groupPlanOf(item);
+      const { facilitator, groups } = this.#handle;
       const problem = this.#screen.view?.split.disabledBecause;
       if (problem) throw new Error(problem);
-      if (plan) await this.#handle.facilitator.gather(plan);
+      await facilitator[plan.experiment && groups.hadGroups ? 'split' : 'gather'](plan);
+      if (!isGroupsTurn(run)) this.#setRun({ ...run, turn: run.turn + 1, step: 0, phase: 'voted' });
     });
   }
 
@@ -397,6 +409,7 @@ export class WorkshopController {
     if (this.workshop.afterSplit) return this.#goOnAfterSplit();
     const isWaiting = room.isFrozen || this.workshop.earlier !== undefined;
     (this.#cluster.simulationOf(runner) ?? runner).tick(isWaiting ? 0 : ms);
+    runner.run = withGroupResults(runner.run, this.#handle.groups.results);
     const { run, lesson } = runner;
     if (run !== this.workshop.run) this.#recordRun(lesson, run);
     if (this.#working > 0 || run.item) return;
@@ -427,7 +440,7 @@ export class WorkshopController {
   #waitForGroups(runner: LessonRunner): void {
     const { earlier, afterSplit } = this.workshop;
     if (!isSimulatedStep(runner.lesson, runner.run)) runner.onSplit();
-    if (runner.run.item?.type === 'groups' && !earlier && !afterSplit && this.#working === 0)
+    if (isGroupsTurn(runner.run) && !earlier && !afterSplit && this.#working === 0)
       this.workshop = { ...this.workshop, afterSplit: 'next' };
   }
 
@@ -445,7 +458,8 @@ export class WorkshopController {
       ...this.workshop.past.filter((record) => !run.item || record.lesson !== run.lesson),
       ...(run.phase === 'verdict' ? [lessonRecordOf(lesson, run)] : []),
     ];
-    this.workshop = { ...this.workshop, run, past: past.slice(-lessonLimits.pastMax) };
+    const players = this.#casting.withPlayersOf(run, this.workshop.players);
+    this.workshop = { ...this.workshop, run, players, past: past.slice(-lessonLimits.pastMax) };
   }
 
   #count(ms: number): void {
@@ -472,7 +486,7 @@ export class WorkshopController {
     };
     this.#runner =
       lesson && run ? new LessonRunner(lesson, run, () => this.#runnerInput(), box) : null;
-    const players = this.#casting.withPlayersOf(run?.cast ?? [], this.workshop.players);
+    const players = this.#casting.withPlayersOf(run, this.workshop.players);
     this.workshop = { ...this.workshop, run: this.#runner?.run ?? null, players };
     if (this.#runner?.run.item) this.#recordRun(this.#runner.lesson, this.#runner.run);
   }

@@ -57,7 +57,7 @@ export interface WorkshopRoom {
     Facilitator,
     'setPresenter' | 'gather' | 'split' | 'healGroups' | 'callBack'
   >;
-  readonly groups: Pick<CoordinatorHandle, 'drawable' | 'allResults'>;
+  readonly groups: Pick<CoordinatorHandle, 'drawable' | 'hadGroups' | 'results' | 'isUnderWay'>;
   readonly hall: Pick<
     HallHost,
     'isHost' | 'guests' | 'mayVote' | 'show' | 'sendVotes' | 'followHands' | 'listen'

@@ -49,8 +49,13 @@ export const lessonProtocolsOf = ({ steps }: Lesson) => [
 ];
 
 export const lessonHasCluster = ({ steps }: Lesson): boolean => steps[0].cluster.seats > 0;
+export const experimentOfRun = ({ item }: LessonRun) =>
+  item?.type === 'groups' ? item.experiment : undefined;
 export const isCustomText = ({ item }: LessonRun): boolean =>
-  item !== undefined && ('text' in item || 'instruction' in item);
+  item !== undefined && ('text' in item || (item.type === 'groups' && !item.experiment));
+/** Whether the groups' work comes next, or is under way. It follows the prediction, if the item has one. */
+export const isGroupsTurn = ({ item, votes, phase }: LessonRun): boolean =>
+  item?.type === 'groups' && (votes.length === 0 || phase === 'voted');
 export const isQuestionPhase = ({ phase }: LessonRun): boolean =>
   phase === 'ask' || phase === 'voted';
 /** Whether the step is in progress: it waits for the cluster to start, for button presses, or for their effect. */

@@ -18,6 +18,11 @@ import { nameSchema } from '#signaling/rules/names.ts';
 import { agendaSchema, agendaPositionSchema, slideItemSchema } from './agenda/agenda.ts';
 import { lessonCommandMessages } from './runner/commands.ts';
 import { messageRecordingSchema } from './walk-throughs/recorded-message.ts';
+import {
+  experimentCountsSchema,
+  experimentNames,
+  toldLieSchema,
+} from '#runtime/hall/experiment-messages.ts';
 import { voteAnswersMax } from '#runtime/hall/content.ts';
 import { sceneReplaySchema, clusterSceneSchema } from './scenes/scene-schema.ts';
 
@@ -41,8 +46,8 @@ export const lessonLimits = {
   interruptionsMax: 3,
   /** The most finished lessons that a workshop keeps. All of them are sent to every latecomer. */
   pastMax: 40,
-  /** The groups have two counts of crashes, and two of lies under each of three protocols. */
-  findingsMax: 8,
+  /** One for each experiment. */
+  findingsMax: experimentNames.length,
   /** How many of the most recent players' names a workshop keeps. */
   playersMax: 100,
   /** The limit on each of these lists in a report: keys of the store, answers to commands, and decisions. */
@@ -123,10 +128,18 @@ const voteStateSchema = v.strictObject({
 /** The vote on one question. Who voted what is not in it: see ballots.ts. */
 export type VoteState = Of<typeof voteStateSchema>;
 
+/** The counts of the experiments that a slide compares, and the lie that it draws. */
+export const groupResultsEntries = {
+  counts: experimentCountsSchema,
+  lie: v.nullable(toldLieSchema),
+};
+
 const runSchema = v.strictObject({
   lesson: textSchema(64),
   /** The agenda item being played, if it needs no cluster. In that case, `lesson` is an id unique to this run. */
   item: v.exactOptional(slideItemSchema),
+  /** Set once the groups are back from the item's experiment. */
+  groupResults: v.exactOptional(v.strictObject(groupResultsEntries)),
   /** The position in the agenda; absent for a lesson outside an agenda. */
   place: v.exactOptional(agendaPositionSchema),
   /** A counter that changes whenever a step begins, also across lessons. */
@@ -195,7 +208,14 @@ export const pollSchema = v.strictObject({
 export type Poll = Of<typeof pollSchema>;
 
 /** Something that the class has counted. It reads as a sentence: `7` of `8` `Raft clusters replaced a crashed leader.` */
-export const findingSchema = v.strictObject({ count: integerSchema, total: integerSchema, text });
+export const findingSchema = v.strictObject({
+  count: integerSchema,
+  /** 0 if there is no result. `text` then says so, and stands alone. */
+  total: integerSchema,
+  text,
+  /** The sentence to take home, if this count backs one. */
+  lesson: v.exactOptional(text),
+});
 export type Finding = Of<typeof findingSchema>;
 
 export const lessonRecordSchema = v.strictObject({

@@ -15,9 +15,11 @@ import {
   lessonProgressSchema,
   lessonRecordSchema,
   findingSchema,
+  groupResultsEntries,
 } from './messages.ts';
 import { realWorldCaseSchema } from './real-world-case.ts';
 import type { HallContentSchemas, OwnAudienceVotes } from '#runtime/hall/content.ts';
+import { perSeat } from '#runtime/hall/group-limits.ts';
 import { sceneReplaySchema, clusterSceneSchema } from './scenes/scene-schema.ts';
 
 const list = <S extends v.GenericSchema>(item: S, lengthMax: number) =>
@@ -50,6 +52,14 @@ export const publicLessonViewSchema = v.strictObject({
     v.strictObject({
       type: v.picklist(['question', 'sentence', 'scenario', 'groups', 'alone']),
       route: v.nullable(agendaItemRouteSchema),
+    }),
+  ),
+  /** What a slide shows after a lie in groups. `names` are those of the lie's seats. */
+  groupResults: v.optional(
+    v.strictObject({
+      picture: v.picklist(['lie', 'votes', 'counts']),
+      ...groupResultsEntries,
+      names: perSeat(text),
     }),
   ),
   /** Whether a lecturer wrote the view's texts. They may then be in any language, and have no glossary terms. */

@@ -1,5 +1,16 @@
 /** The last slide of a workshop: what the class has found out, with its own counts. */
-import type { GroupResult } from '#runtime/hall/group-messages.ts';
+import {
+  experimentNames,
+  type ExperimentCount,
+  type ExperimentName,
+  type ExperimentResult,
+} from '#runtime/hall/experiment-messages.ts';
+import {
+  describeApart,
+  describeEffect,
+  experimentTexts,
+} from '#ui/screens/groups/experiments/experiment-text.ts';
+import type { Agenda } from './agenda/agenda.ts';
 import { lessonLimits, type Finding, type LessonRecord, type TopScores } from './messages.ts';
 import type { WorkshopSummaryView } from './public-view.ts';
 
@@ -10,47 +21,39 @@ const groupsId = 'groups';
 const hasConclusion = ({ lesson }: LessonRecord): boolean =>
   lesson !== groupsId && !/^(groups|sentence|alone)\//.test(lesson);
 
-const findingOf = (protocol: string, count: number, total: number, what: string): Finding => ({
-  count,
-  total,
-  text: `${protocol} ${total === 1 ? 'cluster' : 'clusters'} ${what}.`,
-});
+function findingOf(experiment: ExperimentName, count: ExperimentCount | undefined): Finding {
+  const { protocol, title, cause, lesson } = experimentTexts[experiment];
+  const main = count?.clusters
+    ? `${[protocol, describeEffect(count), ...(cause ? [cause] : [])].join(' ')}.`
+    : `No group has a result for “${title}”.`;
+  return {
+    count: count?.withEffect ?? 0,
+    total: count?.clusters ?? 0,
+    text: `${main} ${count ? describeApart(count) : ''}`.trim(),
+    ...(lesson && { lesson }),
+  };
+}
 
-const crashOutcomes = [
-  ['replacedLeader', 'replaced a crashed leader'],
-  ['lostQuorum', 'stopped without a quorum'],
-] as const;
+export const describeFinding = ({ count, total, text, lesson = '' }: Finding): string =>
+  `${lesson} ${total > 0 ? `${count} of ${total} ${text}` : text}`.trim();
 
-/** Takes the protocol under which most groups have tried it. One curious group would else read as a failure of the rest. */
-const crashFindingsOf = (results: readonly GroupResult[]): readonly Finding[] =>
-  crashOutcomes.flatMap(([outcome, what]) => {
-    const [most] = results.toSorted((a, b) => b[outcome] - a[outcome]);
-    if (!most || most[outcome] === 0) return [];
-    return findingOf(
-      most.protocol,
-      most[outcome],
-      most.clusters + most.beyondTolerance.clusters,
-      what,
-    );
-  });
-
-/** Counts only the groups in which somebody has lied. */
-const lieFindingsOf = ({ protocol, broken, withLiar, beyondTolerance: beyond }: GroupResult) =>
-  [
-    findingOf(protocol, broken, withLiar, 'broke when a replica lied'),
-    findingOf(protocol, beyond.broken, beyond.clusters, 'broke when too many lied'),
-  ].filter(({ total }) => total > 0);
-
-export const describeFinding = ({ count, total, text }: Finding): string =>
-  `${count} of ${total} ${text}`;
-
-/** Adds or renews the record of the groups. */
+/**
+ * Adds or renews the record of the groups, once an experiment has begun. It then has all experiments of `agenda`, also
+ * the skipped ones. Those with a sentence to take home come first.
+ */
 export function withGroupRecord(
   past: readonly LessonRecord[],
-  results: readonly GroupResult[],
+  results: readonly ExperimentResult[],
+  agenda: Agenda | null,
 ): readonly LessonRecord[] {
-  const findings = [...crashFindingsOf(results), ...results.flatMap(lieFindingsOf)];
-  if (findings.length === 0) return past;
+  const planned = agenda?.items.map((item) => item.type === 'groups' && item.experiment) ?? [];
+  const findings = experimentNames
+    .flatMap((name) => {
+      const count = results.find((one) => one.count.experiment === name)?.count;
+      return count || planned.includes(name) ? findingOf(name, count) : [];
+    })
+    .sort((a, b) => Number('lesson' in b) - Number('lesson' in a));
+  if (results.length === 0) return past;
   const verdict = findings.map(describeFinding).join(' ');
   return [
     ...past.filter(({ lesson }) => lesson !== groupsId),

@@ -23,10 +23,16 @@ import {
 import { fullMeshMembersMax, roomTopologyOf } from '../relays/relay-manager.ts';
 import type { RoomSession } from '../session.ts';
 import { randomBelowOf } from '../random.ts';
-import { groupLimits } from '#runtime/hall/group-messages.ts';
+import { groupLimits } from '#runtime/hall/group-limits.ts';
 
-/** The protocol that all breakout groups run, and the instruction that their phones show. */
-export type GroupPlan = Pick<NonNullable<RoomConfig['split']>, 'protocol' | 'instruction'>;
+type Split = NonNullable<RoomConfig['split']>;
+
+/** The protocol that all breakout groups run, the instruction that their phones show, and their experiment, if any. */
+export type GroupPlan = Pick<Split, 'protocol' | 'instruction' | 'experiment'>;
+
+/** Ends the experiment of `split`, and takes its instruction away. */
+const inFreePlay = ({ experiment, ...split }: Split): Split =>
+  experiment ? { ...split, instruction: '' } : split;
 
 const instructionLineOf = (typed: string): string =>
   shorten(typed.trim(), groupLimits.instructionCharactersMax);
@@ -186,32 +192,44 @@ export class Facilitator {
     return this.#planGroups(plan, { isGathering: false });
   }
 
+  /** A plan with an experiment begins a new try of it. */
   #planGroups(
-    { protocol, instruction }: GroupPlan,
+    { protocol, instruction, experiment }: GroupPlan,
     phase: { readonly isGathering?: false },
   ): Promise<void> {
     const id = randomBelowOf(this.#session.platform)(2 ** 32);
-    const line = instructionLineOf(instruction);
-    return this.#update(({ split }) => ({
-      split: { id, heals: 0, isGathering: true, ...split, ...phase, protocol, instruction: line },
-    }));
+    const plan = { protocol, instruction: instructionLineOf(instruction) };
+    return this.#update(({ split }) => {
+      const before = split ? inFreePlay(split) : { id, heals: 0, tries: 0, isGathering: true };
+      const nextTry = experiment && { experiment, tries: nextConfigCounterValue(before.tries) };
+      return { split: { ...before, ...phase, ...plan, ...nextTry } };
+    });
+  }
+
+  /** Ends the experiment. All groups start again, and people get all controls. */
+  playFreely(): Promise<void> {
+    return this.#changeFreePlay(() => ({}));
   }
 
   /** Sets the instruction that the phones of all groups show. An empty string clears it. */
   instructGroups(instruction: string): Promise<void> {
-    const line = instructionLineOf(instruction);
-    return this.#update(({ split }) => ({ split: split && { ...split, instruction: line } }));
+    return this.#changeFreePlay(() => ({ instruction: instructionLineOf(instruction) }));
   }
 
   /** All groups start again with this protocol, the same people and an empty store. */
   setGroupProtocol(protocol: RoomProtocolName): Promise<void> {
-    return this.#update(({ split }) => ({ split: split && { ...split, protocol } }));
+    return this.#changeFreePlay(() => ({ protocol }));
   }
 
   /** Ends all faults in all groups: also crashes, pauses and lies. */
   healGroups(): Promise<void> {
+    return this.#changeFreePlay(({ heals }) => ({ heals: nextConfigCounterValue(heals) }));
+  }
+
+  /** Such a change would spoil an experiment, so it ends that. */
+  #changeFreePlay(change: (split: Split) => Partial<Split>): Promise<void> {
     return this.#update(({ split }) => ({
-      split: split && { ...split, heals: nextConfigCounterValue(split.heals) },
+      split: split && { ...inFreePlay(split), ...change(split) },
     }));
   }
 

@@ -44,6 +44,7 @@ import { activityConfigsSchemaOf, type Activity } from '../activity.ts';
 import { shareKeyProblem } from '../accountability/bls-share-keys.ts';
 import { moderationConfigSchema, noModeration } from '../moderation/moderation-config.ts';
 import { rollCallOrderSchema } from '../roll-call/messages.ts';
+import { isLieExperiment } from '#runtime/hall/experiment-messages.ts';
 import { groupSplitEntries, type GroupOrder } from '#runtime/hall/group-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
@@ -358,6 +359,7 @@ async function rosterKeysProblem(
 /** Extracts the settings that all groups must follow from the big room's config; `null` unless the room is split. */
 export function groupOrderOf({ split, lies, recorded, moderation }: RoomConfig): GroupOrder | null {
   if (!split) return null;
-  const { id, instruction, heals } = split;
-  return { id, instruction, heals, lies, recorded, hidden: moderation.hidden };
+  const { protocol: _protocol, isGathering: _isGathering, ...order } = split;
+  const needsLies = isLieExperiment(split.experiment);
+  return { ...order, lies: lies || needsLies, recorded, hidden: moderation.hidden };
 }

@@ -1,12 +1,8 @@
 /** The interfaces through which a room and its screens use groups. lib/runtime/groups implements them. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import type {
-  GroupBoard,
-  GroupOrder,
-  GroupPlace,
-  GroupResult,
-} from '#runtime/hall/group-messages.ts';
+import type { ExperimentResult } from '#runtime/hall/experiment-messages.ts';
+import type { GroupBoard, GroupOrder, GroupPlace } from '#runtime/hall/group-messages.ts';
 import type { SignedRoomConfig } from '../config/room-config.ts';
 import type { Moderation } from '../moderation/moderation.ts';
 import type { BreakoutGroup } from './table-schema.ts';
@@ -31,8 +27,10 @@ export interface CoordinatorHandle {
   readonly groups: readonly BreakoutGroup[];
   /** Whether this tab knows groups of this split or an earlier one. The next split keeps them. */
   readonly hadGroups: boolean;
-  /** What has happened under each protocol, also after the split has ended. Empty in the tab of a guest. */
-  readonly allResults: readonly GroupResult[];
+  /** The results of all experiments that have begun, also after their split has ended. Empty in the tab of a guest. */
+  readonly results: readonly ExperimentResult[];
+  /** Whether the running experiment still waits for a group. */
+  readonly isUnderWay: boolean;
   /** The people who would be assigned to groups if the room were split now. */
   readonly drawable: readonly MemberId[];
   /** Loads the stored table and listens until the session's clock is closed. Call it before the session begins. */

@@ -1,40 +1,25 @@
 /** The table of all groups, as the facilitators store it and send it to each other. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
-import { shortDigestSchema, textSchema } from '#protocols/shared/contract/display/summary.ts';
+import { shortDigestSchema } from '#protocols/shared/contract/display/summary.ts';
 import { roomCodeSchema } from '#signaling/rules/messages.ts';
 import {
-  formerMembersSchema,
-  groupHarmSchema,
-  groupLimits,
-  groupNumberSchema,
-} from '#runtime/hall/group-messages.ts';
+  experimentNames,
+  experimentNameSchema,
+  experimentResultSchema,
+  trialSchema,
+  type ExperimentResult,
+  type Trial,
+} from '#runtime/hall/experiment-messages.ts';
+import { groupLimits, groupNumberSchema } from '#runtime/hall/group-limits.ts';
+import { formerMembersSchema, groupHarmSchema } from '#runtime/hall/group-messages.ts';
 import { protocolNameSchema } from '../epoch/genesis.ts';
 
-const { groupsMax, seatsMax, earlierProtocolsMax } = groupLimits;
+const { groupsMax, seatsMax } = groupLimits;
 
-/** What has ever happened in one group. */
-const groupTallySchema = v.strictObject({
-  /** Whether a cluster committed under a new leader, while its old one was crashed. */
-  replacedLeader: v.boolean(),
-  /** Whether so many replicas were crashed that the rest were no quorum. */
-  lostQuorum: v.boolean(),
-  hadLiar: v.boolean(),
-  /** Whether a cluster that tolerates liars had too many. */
-  wasBeyondTolerance: v.boolean(),
-  /** Whether a cluster with a liar forked, or had a stopped replica. */
-  wasBroken: v.boolean(),
-  /** The ids of the convicted people, and a label for each convicted bot. */
-  convicted: v.pipe(v.array(textSchema(64)), v.maxLength(seatsMax)),
-});
-export type GroupTally = v.InferOutput<typeof groupTallySchema>;
-
-/** The tallies of all groups under one protocol. Group 1 is at index 0; `null` stands for a group that does not count. */
-const protocolTalliesSchema = v.strictObject({
-  protocol: protocolNameSchema,
-  tallies: v.pipe(v.array(v.nullable(groupTallySchema)), v.maxLength(groupsMax)),
-});
-export type ProtocolTallies = v.InferOutput<typeof protocolTalliesSchema>;
+// These schemas are annotated with the read-only types that the hall's messages use too.
+const trial: v.GenericSchema<unknown, Trial> = trialSchema;
+const result: v.GenericSchema<unknown, ExperimentResult> = experimentResultSchema;
 
 const memberSchema = v.strictObject({
   id: replicaIdSchema,
@@ -58,8 +43,8 @@ const groupSchema = v.strictObject({
   confirmed: v.nullable(v.strictObject({ digest: shortDigestSchema, harm: groupHarmSchema })),
   /** Whether the last healing still waits for its outcome in this group. */
   isHealing: v.boolean(),
-  /** What has happened under the present protocol; `null` until the group has run a cluster. */
-  tally: v.nullable(groupTallySchema),
+  /** The group's part in the running try. It stays empty in free play. */
+  trial,
 });
 export type BreakoutGroup = v.InferOutput<typeof groupSchema>;
 
@@ -71,8 +56,13 @@ export const groupTableSchema = v.strictObject({
   isGathering: v.boolean(),
   /** The order's count of healings, as far as they have begun. */
   heals: integerSchema,
-  /** The other protocols that had something to count, oldest first. */
-  earlier: v.pipe(v.array(protocolTalliesSchema), v.maxLength(earlierProtocolsMax)),
+  /** The order's experiment and its count of tries, as far as they have begun. */
+  experiment: v.nullable(experimentNameSchema),
+  tries: integerSchema,
+  /** Whether the running try still waits for a group. */
+  isUnderWay: v.boolean(),
+  /** The result of each experiment that has begun. It is that of the last try in which a group was done. */
+  results: v.pipe(v.array(result), v.maxLength(experimentNames.length)),
   groups: v.pipe(v.array(groupSchema), v.maxLength(groupsMax)),
 });
 export type GroupTable = v.InferOutput<typeof groupTableSchema>;

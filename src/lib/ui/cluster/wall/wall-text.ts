@@ -5,7 +5,9 @@ import { instanceProgressOf } from '#ui/cluster/model/consensus-instances.ts';
 import { isLeading, type ReplicaCondition, type SeatView } from '#ui/cluster/model/seat-view.ts';
 import { deviceFaults, liarLabels } from '#ui/cluster/model/seat-text.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
-import type { StatusWord } from '#ui/cluster/stage/ring/seat-look.ts';
+import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+import type { RingWording, StatusWord } from '#ui/cluster/stage/ring/seat-look.ts';
 
 const conditions: Partial<Record<ReplicaCondition, string>> = {
   crashed: 'crashed',
@@ -51,6 +53,15 @@ function deviceTroubleOf(seat: SeatView, role: string): string | undefined {
   if (fault && role === 'leads') return `leads, ${fault}`;
   return role === '' ? fault : undefined;
 }
+
+/** The wall's words for a student's ring. It has no terms and no roles, which students may not know yet. */
+export const plainWordingOf = ({
+  header,
+  seats,
+}: Pick<StagePicture, 'header' | 'seats'>): RingWording => ({
+  hasEras: false,
+  statusOf: (seat) => wallSeatStatusOf(seat, seats, protocolUiOf(header.protocol)),
+});
 
 /** Returns the seat's most important status, for a wall. The text is empty for a healthy follower. */
 export function wallSeatStatusOf(

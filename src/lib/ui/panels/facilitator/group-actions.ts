@@ -8,6 +8,8 @@ export interface GroupActions {
   gather(plan: GroupPlan): Promise<void>;
   /** Starts the clusters, and draws the people who have no group. */
   split(plan: GroupPlan): Promise<void>;
+  /** Ends the experiment. All groups start again, and people get all controls. */
+  playFreely(): Promise<void>;
   /** Shows one line on the phones of all groups. */
   instructGroups(instruction: string): Promise<void>;
   /** All groups start again with this protocol and an empty store. */
@@ -23,6 +25,7 @@ export interface GroupActions {
 export const groupActionsOf = ({ facilitator, coordinator }: JoinedRoom): GroupActions => ({
   gather: (plan) => facilitator.gather(plan),
   split: (plan) => facilitator.split(plan),
+  playFreely: () => facilitator.playFreely(),
   instructGroups: (instruction) => facilitator.instructGroups(instruction),
   setGroupProtocol: (protocol) => facilitator.setGroupProtocol(protocol),
   healGroups: () => facilitator.healGroups(),

@@ -9,26 +9,29 @@
   /** The banner on a group member's phone: the group's number, the instruction, and a button to change groups. */
   interface Props {
     readonly groups: GroupState;
-    readonly onChoose: (choice: GroupChoice) => void;
+    readonly onChoose?: (choice: GroupChoice) => void;
   }
   const { groups, onChoose }: Props = $props();
   const isGathering = $derived(groups.waitsFor === 'start');
   const instruction = $derived(isGathering ? '' : groups.instruction);
   const number = $derived(groups.place?.number);
+  const isInExperiment = $derived(groups.experiment !== null && !isGathering);
   let isOpen = $state(false);
   $effect(() => {
     if (number !== undefined) isOpen = false;
   });
 
   function choose(choice: GroupChoice) {
-    onChoose(choice);
+    onChoose?.(choice);
     if (choice === number) isOpen = false;
   }
 </script>
 
 <section aria-label="Your group">
   <div class="line row dark">
-    {#if number !== undefined}
+    {#if number !== undefined && isInExperiment}
+      <b class="fixed"><Text value="Group {number}" /></b>
+    {:else if number !== undefined}
       <button class="quiet" type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
         <b><Text value="Group {number}" /></b>
         <span class="soft">Change group</span>
@@ -40,12 +43,14 @@
   </div>
   {#if number !== undefined && !isGathering && !groups.isCoordinatorHere}
     <Note
-      text="No news of the facilitator. Your group can go on."
+      text="No news of the facilitator. {isInExperiment
+        ? 'The experiment waits.'
+        : 'Your group can go on.'}"
       label="The facilitator"
       icon="warning"
       tone="unknown"
     />
-  {:else if groups.isFormedAnew && !groups.place?.isBroken}
+  {:else if groups.isFormedAnew && !groups.place?.isBroken && !isInExperiment}
     <Note
       text="Your group starts again, with an empty store."
       label="Your group is formed anew"
@@ -55,7 +60,7 @@
   {/if}
 </section>
 
-{#if isOpen}
+{#if isOpen && !isInExperiment}
   <Sheet title="Change group" onClose={() => (isOpen = false)}>
     <p>To join your neighbours, type the number on their screens. You then leave this group.</p>
     <GroupChoiceForm {groups} onChoose={choose} />
@@ -75,6 +80,12 @@
     flex-direction: column;
     gap: 0;
     align-items: start;
+    padding-inline: var(--s2);
+    font-size: var(--t-l);
+  }
+
+  .fixed {
+    flex: none;
     padding-inline: var(--s2);
     font-size: var(--t-l);
   }

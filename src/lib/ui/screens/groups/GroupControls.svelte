@@ -32,18 +32,19 @@
   }
 </script>
 
-<button
-  class:quiet
-  type="button"
-  aria-haspopup="dialog"
-  onclick={() => (instruction = plan.instruction)}
->
-  <Icon name="letter" />Instruction…
-</button>
 {#if plan.isGathering}
   <!-- svelte-ignore a11y_autofocus (it follows the sheet's button, which had the focus and is gone) -->
   <button class="primary" type="button" autofocus onclick={() => actions.split(plan)}>
     <Icon name="play" />Start the clusters
+  </button>
+{:else if plan.experiment}
+  <button
+    class:quiet
+    type="button"
+    title="All groups start again, and people get all controls. Nothing is counted"
+    onclick={actions.playFreely}
+  >
+    <Icon name="sliders" />Free play
   </button>
 {:else}
   <button
@@ -55,12 +56,27 @@
     <Icon name="heal" />Heal all groups
   </button>
 {/if}
-<button class:quiet type="button" aria-haspopup="dialog" onclick={() => (protocol = plan.protocol)}>
-  <Icon name="epoch" />Protocol…
-</button>
-<button class:quiet type="button" onclick={() => actions.allowLies(!allowsLies)}>
-  <Icon name="mask" /><Text value={allowsLies ? 'Forbid lies' : 'Allow lies'} />
-</button>
+{#if !plan.experiment}
+  <button
+    class:quiet
+    type="button"
+    aria-haspopup="dialog"
+    onclick={() => (instruction = plan.instruction)}
+  >
+    <Icon name="letter" />Instruction…
+  </button>
+  <button
+    class:quiet
+    type="button"
+    aria-haspopup="dialog"
+    onclick={() => (protocol = plan.protocol)}
+  >
+    <Icon name="epoch" />Protocol…
+  </button>
+  <button class:quiet type="button" onclick={() => actions.allowLies(!allowsLies)}>
+    <Icon name="mask" /><Text value={allowsLies ? 'Forbid lies' : 'Allow lies'} />
+  </button>
+{/if}
 
 {#if instruction !== null}
   <Sheet title="Instruction" onClose={() => (instruction = null)}>

@@ -23,6 +23,7 @@
     <GroupStateSign state={group.state} />
     <span class="word"><Text value={groupStateLabel(group.state, verb)} /></span>
   </span>
+  {#if group.isDone}<span class="done"><Text value="done" /></span>{/if}
   <span class="ring" class:crowded={names.length > 5}>
     <b class="number" translate="no">{group.number}</b>
     {#each group.seats as seat, i (i)}
@@ -77,6 +78,18 @@
     font-weight: var(--semibold);
   }
 
+  .done {
+    position: absolute;
+    top: 3cqmin;
+    right: 3cqmin;
+    padding-inline: 0.3em;
+    color: var(--surface);
+    font-size: max(1em, 5cqmin);
+    font-weight: var(--bold);
+    background: var(--ink);
+    border-radius: var(--radius);
+  }
+
   .ring {
     --orbit: 30cqmin;
     position: absolute;
@@ -112,8 +125,15 @@
   }
 
   .word,
+  .done,
   bdi {
     display: none;
+  }
+
+  @container (min-width: 7em) and (min-height: 7em) {
+    .done {
+      display: block;
+    }
   }
 
   @container (min-width: 13.5em) and (min-height: 8em) {

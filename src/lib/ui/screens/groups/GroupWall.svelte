@@ -13,9 +13,9 @@
     explainGroupBoard,
     gatheringText,
   } from './board-text.ts';
+  import ExperimentCounts from './experiments/ExperimentCounts.svelte';
   import GroupGrid from './GroupGrid.svelte';
   import GroupKey from './GroupKey.svelte';
-  import GroupResults from './GroupResults.svelte';
 
   /** The wall of a room that is split into groups. It must not import protocol code, because hall screens load it. */
   interface Props {
@@ -30,7 +30,7 @@
   }
   const { groups, code, url, notes, foot, orders }: Props = $props();
   const { board } = $derived(groups);
-  const results = $derived(board?.results ?? []);
+  const counts = $derived(board?.counts ?? []);
   const instruction = $derived(board?.isGathering ? gatheringText : groups.instruction);
   const large = new MediaQuery(media['not-phone']);
 </script>
@@ -38,10 +38,10 @@
 <SlideLayout isWall {notes} {foot}>
   <div class="groups">
     <div class="head">
-      <GroupResults {results} />
-      <div class="state" class:second={results.length > 0}>
+      {#if counts.length > 0}<ExperimentCounts {counts} isRunning />{/if}
+      <div class="state" class:second={counts.length > 0}>
         <h1 class="number"><Text value={describeGroupBoard(groups)} /></h1>
-        {#if board && results.length > 0}<p><Text value={explainGroupBoard(board)} /></p>{/if}
+        {#if board}<p><Text value={explainGroupBoard(board)} /></p>{/if}
       </div>
       {#if instruction}<p class="instruction dark" dir="auto"><Text value={instruction} /></p>{/if}
     </div>
@@ -89,9 +89,20 @@
     font-size: 1em;
   }
 
-  .state.second {
-    margin-top: 0.3em;
-    font-size: max(var(--t-s), 0.85em);
+  .state p {
+    font-size: max(var(--t-s), 0.7em);
+  }
+
+  .second {
+    display: flex;
+    gap: 0.6em;
+    align-items: center;
+    min-height: 2em;
+  }
+
+  .second h1 {
+    flex: none;
+    max-width: 60%;
   }
 
   .instruction {

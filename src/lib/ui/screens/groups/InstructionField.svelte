@@ -1,6 +1,6 @@
 <script lang="ts">
   import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-  import { groupLimits } from '#runtime/hall/group-messages.ts';
+  import { groupLimits } from '#runtime/hall/group-limits.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The field for the instruction that all phones show, with suggestions that suit the protocol. */

@@ -1,14 +1,9 @@
 /** The texts that a wall shows about the groups. Hall screens load this file, so it must not import protocol code. */
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { GroupState } from '#runtime/groups/follower.ts';
-import {
-  groupLimits,
-  resultHasLies,
-  type GroupBoard,
-  type GroupPicture,
-  type GroupResult,
-  type GroupSeatPicture,
-} from '#runtime/hall/group-messages.ts';
+import { groupsDoneIn } from '#runtime/hall/experiment-messages.ts';
+import { groupLimits } from '#runtime/hall/group-limits.ts';
+import type { GroupBoard, GroupPicture, GroupSeatPicture } from '#runtime/hall/group-messages.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 
 type ClusterState = GroupPicture['state'];
@@ -46,6 +41,9 @@ export function describeGroupBoard({
   const { groups, verb, unplaced } = board;
   if (board.isGathering) return describeGathering(board);
   if (groups.length === 0) return 'Nobody is in a group yet.';
+  const full = counted(unplaced, ['person finds all groups full', 'people find all groups full']);
+  const running = board.counts.at(-1);
+  if (running) return [`${groupsDoneIn(running)} of ${groups.length} done.`, ...full].join(' ');
   const predicates = predicatesOf(verb);
   const countOf = (wanted: ClusterState) => groups.filter(({ state }) => state === wanted).length;
   const working = countOf('commits');
@@ -57,7 +55,7 @@ export function describeGroupBoard({
     ...(['forked', 'stopped', 'no quorum', 'stalled', 'starting', 'silent'] as const).flatMap(
       (state) => counted(countOf(state), predicates[state]),
     ),
-    ...counted(unplaced, ['person finds all groups full', 'people find all groups full']),
+    ...full,
   ].join(' ');
 }
 
@@ -87,43 +85,10 @@ function describeGathering({ groups, unplaced }: GroupBoard): string {
 export const gatheringText =
   'No group yet? Find three or four neighbours. One presses “New group”, and the others type its number.';
 
-/** The sentences of a result, the main one first: `PBFT: a lie broke none of 20 clusters.`, `20 liars are convicted.` */
-export function describeGroupResult(result: GroupResult): readonly [string, ...string[]] {
-  if (!resultHasLies(result)) {
-    const [main = 'nobody has lied yet.', ...details] = describeCrashes(result);
-    return [`${result.protocol}: ${main}`, ...details];
-  }
-  const { protocol, clusters, withLiar, broken, beyondTolerance: beyond } = result;
-  const convicted = counted(result.convicted, ['liar is convicted', 'liars are convicted']);
-  const outcome =
-    beyond.clusters === 1
-      ? `it ${beyond.broken > 0 ? 'broke' : 'held'}`
-      : `${beyond.broken || 'none'} of them broke`;
-  const excess = `had more liars than ${protocol} tolerates, and ${outcome}`;
-  if (withLiar === 0) return [`${pluralize(beyond.clusters, 'cluster')} ${excess}.`, ...convicted];
-  return [
-    `${protocol}: a lie broke ${broken === 0 && clusters > 1 ? 'none' : broken} of ${pluralize(clusters, 'cluster')}.`,
-    ...convicted,
-    ...counted(clusters - withLiar, ['cluster had no liar', 'clusters had no liar']),
-    ...counted(beyond.clusters, [`other cluster ${excess}`, `other clusters ${excess}`]),
-    // A few early liars must not hide what the rest of the class does.
-    ...(withLiar <= clusters / 2 ? describeCrashes(result) : []),
-  ];
-}
-
-function describeCrashes(result: GroupResult): readonly string[] {
-  const { clusters, beyondTolerance, replacedLeader, lostQuorum } = result;
-  const all = pluralize(clusters + beyondTolerance.clusters, 'cluster');
-  return [
-    ...(lostQuorum > 0 ? [`${lostQuorum} of ${all} stopped after too many crashes.`] : []),
-    ...(replacedLeader > 0 ? [`${replacedLeader} of ${all} replaced a crashed leader.`] : []),
-  ];
-}
-
 export const boardScreensText = `Only the facilitators and the first ${groupLimits.screensMax} other screens get the picture of the groups.`;
 
 /** The names of a group's seats, in order. Bots are called `Bot 1`, `Bot 2` and so on. */
-export function groupSeatNames(seats: readonly GroupSeatPicture[]): string[] {
+export function groupSeatNames(seats: readonly Pick<GroupSeatPicture, 'name'>[]): string[] {
   let bots = 0;
   return seats.map(({ name }) => name ?? `Bot ${++bots}`);
 }
@@ -142,7 +107,7 @@ const seatPredicates: Readonly<Record<string, Forms>> = {
 
 /** Describes one group's state in words: `Group 3 commits. Ana leads. Ben has crashed.` */
 export function describeGroupPicture(
-  { number, state, seats, leader, unseated }: GroupPicture,
+  { number, state, seats, leader, unseated, isDone }: GroupPicture,
   verb: Verb,
 ): string {
   const predicate =
@@ -163,5 +128,6 @@ export function describeGroupPicture(
       about((seat) => seats[seat]?.condition === fact || seats[seat]?.liar === fact, forms),
     ),
     ...counted(unseated, ['person waits for a seat', 'people wait for a seat']),
+    ...(isDone ? ['It is done.'] : []),
   ].join(' ');
 }

@@ -1,6 +1,6 @@
 /** The texts about a user's group assignment. Hall guests load this file, so it must not import protocol code. */
 import type { GroupState } from '#runtime/groups/follower.ts';
-import { groupLimits } from '#runtime/hall/group-messages.ts';
+import { groupLimits } from '#runtime/hall/group-limits.ts';
 
 /** Why this tab has no running cluster yet. */
 export function describeGroupWait(
@@ -47,6 +47,8 @@ export function describeGroupRequest({
       return `Group ${number} is full: it has ${groupLimits.seatsMax} people.`;
     case 'too many moves':
       return `You have changed groups ${groupLimits.movesMax} times, so you stay in this one.`;
+    case 'experiment':
+      return 'During an experiment, you stay in your group.';
     case null:
       return isCoordinatorHere
         ? `Asking for ${wanted}…`

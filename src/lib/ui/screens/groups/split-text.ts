@@ -1,6 +1,6 @@
 /** The text that previews a split before the facilitator confirms it. */
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import { groupLimits } from '#runtime/hall/group-messages.ts';
+import { groupLimits } from '#runtime/hall/group-limits.ts';
 import { groupSeatsMin, groupSizeOf, groupSizes } from '#runtime/groups/rules.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 

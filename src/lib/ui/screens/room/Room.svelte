@@ -6,9 +6,7 @@
   import { setLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
   import type { SeatView } from '#ui/cluster/model/seat-view.ts';
   import Ring from '#ui/cluster/stage/ring/Ring.svelte';
-  import type { RingWording } from '#ui/cluster/stage/ring/seat-look.ts';
-  import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
-  import { wallSeatStatusOf } from '#ui/cluster/wall/wall-text.ts';
+  import { plainWordingOf } from '#ui/cluster/wall/wall-text.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import ManualSteps from '#ui/panels/controls/by-hand/ManualSteps.svelte';
   import ReplicaRow from '#ui/panels/controls/by-hand/ReplicaRow.svelte';
@@ -77,11 +75,6 @@
   /** The facilitator's actions are disabled while the user views the past. */
   const mayOrder = $derived(header.facilitator && !past);
   const pendingSteps = $derived(past ? null : view.pendingSteps);
-  const plainWording: RingWording = {
-    hasEras: false,
-    statusOf: (seat) =>
-      wallSeatStatusOf(seat, picture.seats, protocolUiOf(picture.header.protocol)),
-  };
 
   const docked = $derived.by(() => {
     if (!view.docked) return null;
@@ -195,7 +188,7 @@
       onCloseLie={past ? undefined : actions.closeLie}
       {seatActions}
       dotValue={slowWrite?.value}
-      wording={isPlain ? plainWording : undefined}
+      wording={isPlain ? plainWordingOf(picture) : undefined}
     />
   {/snippet}
   {#snippet details()}

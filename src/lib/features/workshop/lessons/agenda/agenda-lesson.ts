@@ -1,6 +1,7 @@
 /** Converts questions, sentences and other agenda items to lessons without a cluster, so one runner plays them all. */
 import { defaultProtocol } from '#protocols/registry.ts';
 import type { Agenda, SlideItem } from './agenda.ts';
+import { experimentLessons } from './experiments.ts';
 import type { Lesson, LessonCluster, LessonStep } from '../lesson.ts';
 import type { LessonRun } from '../messages.ts';
 import { escapeMentions } from '../lesson-run.ts';
@@ -33,8 +34,15 @@ function stepsOf(item: SlideItem): readonly ShownStep[] {
         title: escapeMentions(title),
         caption: escapeMentions(text),
       }));
-    case 'groups':
-      return [{ title: 'Groups', caption: escapeMentions(item.instruction.trim()) }];
+    case 'groups': {
+      const lesson = item.experiment && experimentLessons[item.experiment];
+      if (!lesson) return [{ title: 'Groups', caption: escapeMentions(item.instruction.trim()) }];
+      const { ask, slides } = lesson;
+      return [
+        ...slides.map(({ title, caption }, i) => ({ title, caption, ...(i === 0 && { ask }) })),
+        { title: 'Answer', caption: `The right answer: ${ask.answers[ask.right]}`, settles: true },
+      ];
+    }
     case 'alone':
       return [
         { title: 'Alone', caption: 'This does not run in a room. Play it on your own device.' },

@@ -6,7 +6,8 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { textSchema, type DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
-import { groupLimits } from '#runtime/hall/group-messages.ts';
+import { experimentNameSchema } from '#runtime/hall/experiment-messages.ts';
+import { groupLimits } from '#runtime/hall/group-limits.ts';
 import { formatVersionProblem } from '#runtime/version/formats.ts';
 
 export const agendaVersion = 1;
@@ -52,6 +53,8 @@ const groups = {
   protocol: name,
   /** The first line on the phones of all groups. It may be empty. */
   instruction: textSchema(groupLimits.instructionCharactersMax),
+  /** An experiment deals out roles, and is counted. Its own protocol then holds. Without one, people play freely. */
+  experiment: v.exactOptional(experimentNameSchema),
 };
 
 const itemSchema = v.variant('type', [

@@ -1,6 +1,7 @@
 /** All lessons, in the order of their chapters, and the agendas of workshops. */
 import { lessonFromItem } from '../agenda/agenda-lesson.ts';
 import { agendaVersion, type Agenda, type AgendaItem } from '../agenda/agenda.ts';
+import { experimentItemOf } from '../agenda/experiments.ts';
 import type { Lesson } from '../lesson.ts';
 import type { LessonRun } from '../messages.ts';
 import { aNewDiskLesson } from './crashes/a-new-disk.ts';
@@ -128,44 +129,30 @@ const whyCopies: AgendaItem = {
 
 const crashesInGroups: readonly AgendaItem[] = [
   {
-    type: 'groups',
-    protocol: 'raft',
-    instruction: 'Your leader presses “Crash”, and the others only watch. Who takes over?',
-    alone: twoAreLeftLesson.id,
-    minutes: 3,
-    note: 'The wall counts the clusters that have replaced a crashed leader. Go on when all have.',
+    ...experimentItemOf('leader-crash'),
+    note: 'One phone in each group gets the button. After 30 seconds it acts by itself. Go on when all groups are done.',
   },
   {
-    type: 'groups',
-    protocol: 'raft',
-    instruction:
-      'Crash your leader, and then each new leader. Nobody restarts. When does your cluster stop?',
-    alone: twoAreLeftLesson.id,
-    minutes: 2,
+    ...experimentItemOf('lost-quorum'),
     note: 'Raft needs a quorum: more than half of all replicas, also counting the crashed ones. Five survive two crashes. Three or four survive one.',
   },
 ];
 
-const liesInGroups: readonly AgendaItem[] = [
+const oneLiarInGroups: readonly AgendaItem[] = [
   {
-    type: 'groups',
-    protocol: 'raft',
-    instruction:
-      'One of you lies: your leader presses “Lie…” and “Start lying”. Do the others still agree?',
-    alone: oneLiarLesson.id,
-    minutes: 3,
-    note: 'The leader sends different commands to different followers: this is equivocation. Raft believes every message, so one liar breaks it.',
+    ...experimentItemOf('raft-liar'),
+    note: 'Ask the liar of the picture what they told whom. Then ask two of the others what their copies say.',
   },
   {
-    type: 'groups',
-    protocol: 'pbft',
-    instruction:
-      'Now you run PBFT, which expects liars. Your leader presses “Lie…” and “Start lying”. Nobody else may lie.',
-    alone: oneLiarLesson.id,
-    minutes: 3,
-    note: 'Compare the two counts on the wall. Ask how the honest replicas could notice the lie. The next lesson shows it.',
+    ...experimentItemOf('pbft-liar'),
+    note: 'At the votes, ask the class to find a better split for the liar. There is none: the second word always lacks an honest vote.',
   },
 ];
+
+const conspiracyInGroups: AgendaItem = {
+  ...experimentItemOf('pbft-conspiracy'),
+  note: 'Groups of four and six need two liars, and groups of five and seven need three. So a fifth replica tolerates no second liar: two of five cannot fork it, but they can stop it.',
+};
 
 const agendaOf = (title: string, planned: readonly (Lesson | AgendaItem)[]): Agenda => ({
   version: agendaVersion,
@@ -178,8 +165,8 @@ export const shortWorkshop = agendaOf('Workshop of 45 minutes', [
   oneListLesson,
   whoTakesOverLesson,
   ...crashesInGroups,
-  ...liesInGroups,
-  trustNobodyLesson,
+  ...oneLiarInGroups,
+  conspiracyInGroups,
 ]);
 
 const longWorkshop = agendaOf('Workshop of 90 minutes', [
@@ -189,10 +176,10 @@ const longWorkshop = agendaOf('Workshop of 90 minutes', [
   copyAndRepairLesson,
   ...crashesInGroups,
   bothSidesLesson,
-  ...liesInGroups,
+  ...oneLiarInGroups,
   trustNobodyLesson,
   onlyOneSawItLesson,
-  collectTheVotesLesson,
+  conspiracyInGroups,
 ]);
 
 /** The built-in agendas, by their length in minutes. That includes joining, a final discussion, and any break. */

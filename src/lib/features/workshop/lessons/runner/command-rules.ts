@@ -6,7 +6,12 @@ import type {
   StepCommand,
 } from './commands.ts';
 import type { LessonProgress, LessonRun } from '../messages.ts';
-import { isQuestionPhase, mayRepeatQuestion } from '../lesson-run.ts';
+import {
+  experimentOfRun,
+  isGroupsTurn,
+  isQuestionPhase,
+  mayRepeatQuestion,
+} from '../lesson-run.ts';
 
 /** A page is shown at least this long before a press can end it, in ms. */
 export const pageDisplayMsMin = 1_500;
@@ -29,6 +34,9 @@ export interface LecturerCommandContext {
   readonly isBusy: boolean;
   /** Whether the people are in groups. */
   readonly isSplit: boolean;
+  /** Whether they still choose their groups, and whether their experiment still waits for a group. */
+  readonly isGathering: boolean;
+  readonly isUnderWay: boolean;
   /** The earlier page that the screens show after *Back*, if any, and whether they can go back further. */
   readonly earlier: LessonRun | null;
   readonly hasPageBefore: boolean;
@@ -37,6 +45,7 @@ export interface LecturerCommandContext {
 /** Why `next` would be ignored now; `null` if it would not. */
 export function nextCommandRefusalOf(context: LecturerCommandContext): CommandRefusal | null {
   const { run, progress, pageAgeMs } = context;
+  if (context.isUnderWay) return 'underWay';
   if (context.isSplit) return run && pageAgeMs < pageDisplayMsMin ? 'early' : null;
   if (context.isBusy) return 'busy';
   if (context.earlier) return null;
@@ -59,25 +68,34 @@ export function availableStepCommands({
   progress,
   earlier,
   isSplit,
+  isGathering,
+  isUnderWay,
 }: LecturerCommandContext): readonly StepCommand[] {
-  if (isSplit) return [];
+  const hasExperiment = run !== null && experimentOfRun(run) !== undefined;
+  if (isSplit) {
+    if (!hasExperiment || !isGroupsTurn(run) || isGathering || earlier) return [];
+    return isUnderWay ? ['tryAgain', 'skip'] : ['tryAgain'];
+  }
   if (earlier) return isQuestionPhase(earlier) ? ['present'] : ['playAgain', 'present'];
   if (!run) return [];
   switch (run.phase) {
     case 'ask':
       return progress.isCounting ? [] : ['closeVote'];
     case 'voted':
-      return mayRepeatQuestion(run) ? ['askAgain'] : [];
+      return [
+        ...(mayRepeatQuestion(run) ? (['askAgain'] as const) : []),
+        ...(hasExperiment ? (['skip'] as const) : []),
+      ];
     case 'setup':
     case 'watch':
       return progress.isSlow ? ['playAgain'] : ['skip'];
     case 'act':
       return [];
     case 'result':
-      if (run.item) return [];
+      if (run.item) return hasExperiment ? ['tryAgain'] : [];
       return run.replay?.earlier.length === 0 ? ['playAgain'] : ['showAgain', 'playAgain'];
     case 'verdict':
-      if (run.item?.type === 'groups') return ['skip'];
+      if (run.item?.type === 'groups') return isGroupsTurn(run) ? ['skip'] : ['tryAgain'];
       return run.item && run.item.type !== 'question' ? [] : ['playAgain'];
   }
 }

@@ -14,9 +14,10 @@ import { agendaSchema } from '../agenda/agenda.ts';
  * - `next`: does what `PresenterStatus.next` announces; in an open vote, it starts the countdown
  * - `back`: shows the previous page on all screens, and pauses the lesson until `present`
  * - `playAgain`: plays the displayed step again, in a new cluster
- * - `skip`: ends a running step without waiting for its effect, or skips an agenda's group work
+ * - `tryAgain`: lets the groups do their experiment again, with a new count
+ * - `skip`: ends a running step or experiment without waiting for its effect, or skips an agenda's group work
  * While the room is split into groups, `next` and `back` go to the adjacent instruction of the agenda, or else bring
- * everybody back. The others are refused.
+ * everybody back.
  */
 const stepCommands = [
   'next',
@@ -26,6 +27,7 @@ const stepCommands = [
   'askAgain',
   'showAgain',
   'playAgain',
+  'tryAgain',
   'skip',
 ] as const;
 export type StepCommand = (typeof stepCommands)[number];
@@ -70,6 +72,7 @@ export const commandRefusalLabels = {
   counting: 'The countdown has just begun. Give people a few seconds.',
   unanswered: 'Nobody has answered yet. The vote closes when the countdown ends.',
   running: 'The step is running. Its result comes by itself.',
+  underWay: 'Some groups are not done yet. Wait for them, or press “Skip”.',
   first: 'There is nothing earlier to show.',
   over: 'The lessons are over.',
   unchosen: 'Choose a lesson or an agenda under “Lessons” first.',

@@ -25,6 +25,7 @@ import type { OwnAnswer, PublicLessonView } from '#features/workshop/lessons/pub
 import {
   playerActOf,
   answerChoicesOf,
+  experimentOfRun,
   substituteRoles,
   isQuestionPhase,
   isCustomText,
@@ -44,6 +45,8 @@ import {
   withMentionsResolved,
 } from '#features/workshop/lessons/lesson-run.ts';
 import { isSimulatedStep } from '#features/workshop/lessons/runner/simulated-steps.ts';
+import { experimentLessons } from '#features/workshop/lessons/agenda/experiments.ts';
+import { lieSeatNames } from '#ui/screens/groups/experiments/experiment-text.ts';
 import { originNoticeOf, slideTextOf } from './slide-text.ts';
 
 export interface LessonView extends PublicLessonView {
@@ -120,6 +123,7 @@ export function publicLessonView(
     subject,
     place,
     item: item && { type: item.type, route: 'route' in item ? item.route : null },
+    groupResults: groupResultsOf(run),
     isCustomText: isCustomText(run),
     turn,
     step,
@@ -143,6 +147,15 @@ export function publicLessonView(
     mayAskAgain: mayRepeatQuestion(run),
     poll: pollOf(lesson, run),
   };
+}
+
+function groupResultsOf(run: LessonRun): PublicLessonView['groupResults'] {
+  const experiment = experimentOfRun(run);
+  const slides = experiment && experimentLessons[experiment]?.slides;
+  if (!slides || isQuestionPhase(run)) return undefined;
+  const { counts = [], lie = null } = run.groupResults ?? {};
+  const names = lie ? lieSeatNames(lie, memberMentionOf) : [];
+  return { picture: slides[run.step]?.picture ?? 'counts', counts, lie, names };
 }
 
 /** Adds the live picture to `view`, unless it already has the picture of a question or a result. */

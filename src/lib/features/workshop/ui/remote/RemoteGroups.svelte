@@ -3,10 +3,10 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
   import { describeGroupBoard } from '#ui/screens/groups/board-text.ts';
+  import ExperimentCounts from '#ui/screens/groups/experiments/ExperimentCounts.svelte';
   import GroupControls from '#ui/screens/groups/GroupControls.svelte';
   import GroupGrid from '#ui/screens/groups/GroupGrid.svelte';
   import GroupMembers from '#ui/screens/groups/GroupMembers.svelte';
-  import GroupResults from '#ui/screens/groups/GroupResults.svelte';
   import type { RoomSplitView } from '#ui/screens/groups/room-split-view.ts';
 
   /** Shows the breakout groups on the lecturer's remote. The controls come first, since the list of groups may be long. */
@@ -26,11 +26,11 @@
 {#if split.plan}<div class="stack tight">
     <GroupControls plan={split.plan} {allowsLies} {actions} />
   </div>{/if}
-{#if !split.plan?.isGathering}<p class="small soft">
+{#if !split.plan?.isGathering && !groups.experiment}<p class="small soft">
     Healing ends crashes and lies. A broken group starts again, with an empty store.
   </p>{/if}
 {#if groups.board}
-  <GroupResults results={groups.board.results} />
+  {#if groups.experiment}<ExperimentCounts counts={groups.board.counts} isRunning />{/if}
   <GroupGrid board={groups.board}>
     {#snippet orders(number)}<GroupMembers {number} {split} {actions} />{/snippet}
   </GroupGrid>

@@ -48,7 +48,11 @@
 {:else}
   {#if view.setting !== ''}<p><Text value={view.setting} /></p>{/if}
   <p class="says" dir="auto">
-    <Text value={view.item?.type === 'groups' ? beforeGroupsHeading : view.caption} />
+    <Text
+      value={view.item?.type === 'groups' && !view.groupResults
+        ? beforeGroupsHeading
+        : view.caption}
+    />
   </p>
   {#if poll}<div class="votes"><Predictions {poll} chosen={null} isAlone={false} /></div>{/if}
 {/if}

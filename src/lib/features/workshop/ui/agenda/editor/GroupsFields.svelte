@@ -1,41 +1,65 @@
 <script lang="ts">
   import { protocolNamed, protocolNames } from '#protocols/registry.ts';
   import type { GroupsItem } from '#features/workshop/lessons/agenda/agenda.ts';
+  import { experimentItemOf } from '#features/workshop/lessons/agenda/experiments.ts';
   import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { groupLimits } from '#runtime/hall/group-messages.ts';
+  import { experimentTexts } from '#ui/screens/groups/experiments/experiment-text.ts';
+  import { experimentNames } from '#runtime/hall/experiment-messages.ts';
+  import { groupLimits } from '#runtime/hall/group-limits.ts';
   import TextField from '../TextField.svelte';
 
-  /** The fields of a groups item: the protocol, and the instruction on the phones. */
+  /** The fields of a groups item: an experiment, or else a protocol and an instruction for the phones. */
   const { item, onChange }: { item: GroupsItem; onChange: (item: GroupsItem) => void } = $props();
   const id = $props.id();
   const { alone, ...edited } = $derived(item);
   const replacement = $derived(lessonNamed(alone));
+
+  function chooseTask(value: string) {
+    const experiment = experimentNames.find((name) => name === value);
+    const { experiment: _experiment, ...free } = edited;
+    onChange(experiment ? { ...free, ...experimentItemOf(experiment) } : free);
+  }
 </script>
 
 <div class="stack tight">
-  <label for={id}>Protocol</label>
+  <label for="{id}-task">Task</label>
   <select
-    {id}
-    value={item.protocol}
-    onchange={({ currentTarget }) => onChange({ ...edited, protocol: currentTarget.value })}
+    id="{id}-task"
+    value={item.experiment ?? ''}
+    onchange={({ currentTarget }) => chooseTask(currentTarget.value)}
   >
-    {#each protocolNames as name (name)}
-      <option value={name} translate="no">{protocolNamed(name).title}</option>
+    <option value="">Free play</option>
+    {#each experimentNames as name (name)}
+      <option value={name}><Text value="Experiment: {experimentTexts[name].title}" /></option>
     {/each}
   </select>
 </div>
-<TextField
-  label="Instruction for all phones"
-  value={item.instruction}
-  lengthMax={groupLimits.instructionCharactersMax}
-  onChange={(instruction) => onChange({ ...item, instruction })}
-/>
-<p class="small soft">
-  For a further instruction, add groups again. People then stay together, and their faults end.
-</p>
+{#if item.experiment}
+  <p class="small soft">An experiment deals out roles, and the wall counts its results.</p>
+{:else}
+  <div class="stack tight">
+    <label for={id}>Protocol</label>
+    <select
+      {id}
+      value={item.protocol}
+      onchange={({ currentTarget }) => onChange({ ...edited, protocol: currentTarget.value })}
+    >
+      {#each protocolNames as name (name)}
+        <option value={name} translate="no">{protocolNamed(name).title}</option>
+      {/each}
+    </select>
+  </div>
+  <TextField
+    label="Instruction for all phones"
+    value={item.instruction}
+    lengthMax={groupLimits.instructionCharactersMax}
+    onChange={(instruction) => onChange({ ...item, instruction })}
+  />
+  <p class="small soft">
+    For a further instruction, add groups again. People then stay together, and their faults end.
+  </p>
+{/if}
 {#if replacement}<p class="small soft">
-    <Text
-      value="A person who is alone plays “{replacement.title}” instead, unless you change the protocol."
-    />
+    <Text value="A person who is alone plays “{replacement.title}” instead." />
   </p>{/if}

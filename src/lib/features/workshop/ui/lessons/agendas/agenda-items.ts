@@ -11,6 +11,8 @@ import {
 import { builtInAgendas, lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonRun } from '#features/workshop/lessons/messages.ts';
+import { experiments, isLieExperiment } from '#runtime/hall/experiment-messages.ts';
+import { experimentTexts } from '#ui/screens/groups/experiments/experiment-text.ts';
 import type { GroupPlan } from '#runtime/room/config/facilitator.ts';
 
 const usualMinutes = { lesson: 0, scenario: 4, question: 2, sentence: 1, groups: 8 } as const;
@@ -25,8 +27,16 @@ export const protocolOfItem = (item: AgendaItem | SlideItem): ProtocolName | und
 /** What the groups do at `item`; `null` if it is no groups item, or if its protocol is unknown. */
 export function groupPlanOf(item: AgendaItem | undefined): GroupPlan | null {
   if (item?.type !== 'groups') return null;
+  const { instruction, experiment } = item;
+  if (experiment) return { protocol: experiments[experiment].protocol, instruction, experiment };
   const protocol = protocolOfItem(item);
-  return protocol ? { protocol, instruction: item.instruction } : null;
+  return protocol ? { protocol, instruction } : null;
+}
+
+/** What the groups do at `item`, if they can go there from another groups item at once. A prediction needs all people back. */
+export function directGroupPlanOf(item: AgendaItem | undefined): GroupPlan | null {
+  const plan = groupPlanOf(item);
+  return isLieExperiment(plan?.experiment) ? null : plan;
 }
 
 export const agendaTitle = ({ title }: Agenda): string => title.trim() || 'Agenda without a title';
@@ -40,6 +50,7 @@ export function customTitleOf(agenda: Agenda | null): string {
 export function itemTitleOf(item: AgendaItem): string {
   if (item.type === 'lesson') return lessonOfItem(item)?.title ?? item.id;
   if (item.type === 'groups') {
+    if (item.experiment) return experimentTexts[item.experiment].title;
     const protocol = protocolOfItem(item);
     return `${protocol ? protocolNamed(protocol).title : item.protocol} in groups`;
   }
@@ -135,8 +146,9 @@ async function resolveItem(item: AgendaItem, title: string): Promise<Lesson | Sl
       return { type, title: title.trim() || 'A question', text, answers, right, why };
     }
     case 'groups': {
-      const { type, protocol, instruction } = item;
-      return { type, title: itemTitleOf(item), protocol, instruction };
+      const { type, protocol, instruction, experiment } = item;
+      const plan = { protocol, instruction, ...(experiment && { experiment }) };
+      return { type, title: itemTitleOf(item), ...plan };
     }
     case 'sentence':
       return { type: 'sentence', title: title.trim() || 'From the lecturer', text: item.text };

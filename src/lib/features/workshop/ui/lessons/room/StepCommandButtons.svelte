@@ -12,6 +12,7 @@
     closeVote: 'Close the vote',
     askAgain: 'Ask again',
     showAgain: 'Show again slowly',
+    tryAgain: 'Try again',
     skip: 'Skip',
     present: 'Return to now',
   };

@@ -17,7 +17,7 @@
         <bdi dir="auto"><Text value={right} /></bdi>{:else}<Text value={caption} />{/if}
     </p>
     {#if poll.why !== '' && !isWall}<p dir="auto"><Text value={poll.why} /></p>{/if}
-  {:else if item?.type === 'groups'}
+  {:else if item?.type === 'groups' && !view.groupResults}
     <p class="say">
       <Explained text="To commit a command, a cluster needs enough of its replicas: a quorum." />
     </p>

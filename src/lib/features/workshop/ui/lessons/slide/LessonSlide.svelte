@@ -14,6 +14,7 @@
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import AgendaItemBody from './AgendaItemBody.svelte';
   import AgendaItemCaption from './AgendaItemCaption.svelte';
+  import ExperimentResults from './ExperimentResults.svelte';
   import LessonCaption from './LessonCaption.svelte';
   import LessonPicture from './LessonPicture.svelte';
   import LessonSteps from './LessonSteps.svelte';
@@ -87,7 +88,9 @@
 
 <SlideLayout {isWall} {notes} {foot} isCaptionFirst={record !== null && !view.item}>
   {#snippet head()}<LessonSteps {view} {isWall} />{@render corner?.()}{/snippet}
-  {#if view.item && !question}
+  {#if view.groupResults}
+    <ExperimentResults {view} results={view.groupResults} {isWall} />
+  {:else if view.item && !question}
     <AgendaItemBody {view} {isWall} {scenario} />
   {:else if record}
     <VerdictBody {view} results={record.results} {isWall} hasSources={room !== null} {ending} />

@@ -23,11 +23,14 @@
 
 <div class="verdicts" class:large={isWall} {@attach isWall && fitToHeight}>
   {#if findings.length > 0}
-    <ul aria-label="Our counts">
-      {#each findings as { count, total, text }, i (i)}
-        <li>
-          <b class="number"><Text value="{count} of {total}" /></b>
-          <p><Text value={text} /></p>
+    <ul aria-label="Our counts" class:ranked={findings.some(({ lesson }) => lesson)}>
+      {#each findings as { count, total, text, lesson }, i (i)}
+        <li class:lesson>
+          {#if lesson}<h2><Text value={lesson} /></h2>{/if}
+          <p>
+            {#if total > 0}<b class="number"><Text value="{count} of {total}" /></b>{/if}
+            <Text value={text} />
+          </p>
         </li>
       {/each}
     </ul>
@@ -66,24 +69,30 @@
     font-size: max(var(--t-s), 0.75em);
   }
 
-  ul {
-    display: grid;
-    grid-template-columns: auto 1fr;
-    column-gap: 0.6em;
+  li {
+    padding-block: 0.35em;
   }
 
-  li {
-    display: grid;
-    grid-column: span 2;
-    grid-template-columns: subgrid;
-    align-items: baseline;
-    padding-block: 0.35em;
+  b,
+  .lesson h2 {
+    font-size: 1.35em;
+  }
+
+  .lesson {
     border-bottom: 1px solid var(--line);
   }
 
-  b {
-    font-size: 1.35em;
-    text-align: end;
+  /* The sentences to take home stand out, and the counts back them. */
+  .ranked p {
+    font-size: max(var(--t-s), 0.7em);
+  }
+
+  .ranked b {
+    font-size: 1.15em;
+  }
+
+  .ranked li:not(.lesson) {
+    padding-block: 0.2em 0;
   }
 
   h2 {

@@ -8,6 +8,7 @@ import type { StepCommand } from '#features/workshop/lessons/runner/commands.ts'
 import { describeFinding, workshopSummaryOf } from '#features/workshop/lessons/summary.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { ExperimentName } from '#runtime/hall/experiment-messages.ts';
+import type { GroupChoice } from '#runtime/hall/group-messages.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
@@ -32,6 +33,7 @@ export class SimulatedWorkshop {
   readonly played: PlayedExperiment[] = [];
   readonly #room: SimulatedRoom;
   #students: readonly Student[] = [];
+  #pressedAt = 0;
   #truth: TrueExperiment | null = null;
 
   constructor(room: SimulatedRoom) {
@@ -59,6 +61,13 @@ export class SimulatedWorkshop {
     return present(this.#room.founder.screen).lessons;
   }
 
+  /** Each experiment in which a group had another outcome than the workshop teaches. */
+  get surprises(): readonly PlayedExperiment[] {
+    return this.played.filter(({ name, outcomes }) =>
+      outcomes.some(({ hasEffect }) => hasEffect !== (name !== 'pbft-liar')),
+    );
+  }
+
   /** Opens the room, waits for the students, and starts the item at `index`. Their phones do not draw. */
   async open(
     agenda: Agenda,
@@ -84,6 +93,7 @@ export class SimulatedWorkshop {
     present(room.founder.screen).seatChoice.setLarge(true);
     const options = { isScored: false, isByName: false, holder: null };
     void this.lessons.controls.dispatch({ type: 'start', choice: { agenda, index }, ...options });
+    this.#pressedAt = room.now;
   }
 
   invite(manner: Manner): Person {
@@ -92,13 +102,26 @@ export class SimulatedWorkshop {
     return student.person;
   }
 
+  /** Presses *Next* until people gather, and lets all of them form one group. */
+  async formOneGroup(): Promise<void> {
+    while (!this.#room.founder.groups) await this.#pressNext();
+    const [first, ...others] = this.phones;
+    const choose = (one: Person, choice: GroupChoice) =>
+      this.until('a group', () => {
+        if (!one.groups?.request) one.tab.app?.groupActions?.choose(choice);
+        return one.groups?.place;
+      });
+    await choose(present(first), 'new');
+    for (const one of others) await choose(one, present(first?.groups?.place).number);
+  }
+
   /** Presses *Next* until the last slide is on all screens. */
   async playToEnd(): Promise<void> {
     while (await this.#waitForLecturersTurn()) {
       const { view } = this.lessons;
       if (view?.isUnexpected) throw new RoomFailure('result', `${view.title}: ${view.caption}`);
       this.#checkPicture();
-      await this.press(view?.phase === 'ask' ? 'closeVote' : 'next');
+      await this.#pressNext();
       if (this.#runningExperiment) await this.finishExperiment();
     }
     await this.until('the last slide', () =>
@@ -108,10 +131,8 @@ export class SimulatedWorkshop {
 
   /** Presses *Next* until the groups begin an experiment. */
   async reachExperiment(): Promise<void> {
-    do {
-      await this.#waitForLecturersTurn();
-      await this.press(this.lessons.view?.phase === 'ask' ? 'closeVote' : 'next');
-    } while (!this.#runningExperiment);
+    do await this.#pressNext();
+    while (!this.#runningExperiment);
   }
 
   /**
@@ -146,6 +167,7 @@ export class SimulatedWorkshop {
     const { controls } = this.lessons;
     await this.until(type, () => controls.status?.isSettled);
     void controls.dispatch({ type });
+    this.#pressedAt = this.#room.now;
     await this.#room.pass(1_000);
   }
 
@@ -155,6 +177,11 @@ export class SimulatedWorkshop {
       'workshop',
       `waited in vain for ${what} at “${this.lessons.view?.caption}”`,
     );
+  }
+
+  async #pressNext(): Promise<void> {
+    await this.#waitForLecturersTurn();
+    await this.press(this.lessons.view?.phase === 'ask' ? 'closeVote' : 'next');
   }
 
   get #runningExperiment(): ExperimentName | undefined {
@@ -174,13 +201,12 @@ export class SimulatedWorkshop {
   /** Resolves to `false` when the agenda is over. A lecturer gives a vote and a gathering 15 s. */
   async #waitForLecturersTurn(): Promise<boolean> {
     const room = this.#room;
-    const began = room.now;
     const isOver = () => this.lessons.controls.status?.nextRefusal === 'over';
     await this.until('the next slide', () => {
       const { view, controls } = this.lessons;
       const needsTime = view?.phase === 'ask' || room.founder.groups?.board?.isGathering;
       const isStill = view && ['ask', 'voted', 'result', 'verdict'].includes(view.phase);
-      const isDue = isStill && (!needsTime || room.now - began >= 15_000);
+      const isDue = isStill && (!needsTime || room.now - this.#pressedAt >= 15_000);
       return isOver() || (isDue && controls.status?.nextRefusal === null);
     });
     return !isOver();
@@ -192,4 +218,17 @@ export function closingCountsOn({ guest, screen }: Person): readonly string[] | 
   const lessons = screen?.lessons;
   const ofMember = lessons?.workshop?.run === null ? workshopSummaryOf(lessons.past, null) : null;
   return (guest?.state.view.summary ?? ofMember)?.findings.map(describeFinding);
+}
+
+/** The rows of the last slide, if each of so many groups had the outcomes that the workshop teaches. */
+export function countsTaughtBy(groups: number): readonly string[] {
+  const of = (protocol: string) =>
+    `of ${groups} ${protocol} ${groups === 1 ? 'cluster' : 'clusters'}`;
+  return [
+    `One liar breaks Raft. ${groups} ${of('Raft')} broke when a replica lied.`,
+    `One liar does not break PBFT. 0 ${of('PBFT')} broke when a replica lied.`,
+    `Too many liars break PBFT too. ${groups} ${of('PBFT')} broke when too many lied.`,
+    `${groups} ${of('Raft')} replaced a crashed leader.`,
+    `${groups} ${of('Raft')} stopped without a quorum.`,
+  ];
 }

@@ -1,10 +1,11 @@
 /** Classes play the built-in workshops from the first slide to the last, on a classroom's Wi-Fi. */
 import { expect, test } from 'vitest';
 import { nextAgendaItem } from '#features/workshop/in-room/workshop-controller.ts';
+import { agendaForOnePerson } from '#features/workshop/lessons/agenda/agenda.ts';
 import { builtInAgendas, shortWorkshop } from '#features/workshop/lessons/content/index.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize, isReleaseSize } from '../../setup/suite-size.ts';
-import { closingCountsOn, SimulatedWorkshop } from '../lectures/workshop.ts';
+import { closingCountsOn, countsTaughtBy, SimulatedWorkshop } from '../lectures/workshop.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { venues } from '../world/venue.ts';
 import { roomLessonsOf, startLesson } from './helpers/lessons.ts';
@@ -24,16 +25,13 @@ if (isFullSize) {
         1,
         async (room) => {
           const workshop = new SimulatedWorkshop(room);
-          await workshop.play(present(builtInAgendas.get(minutes)), students);
-          const { groupCount: n, effects, predictions } = workshop;
-          const clusters = n === 1 ? 'cluster' : 'clusters';
-          expect(effects).toEqual([n, n, n, 0]);
+          await workshop.open(present(builtInAgendas.get(minutes)), { students, manner: 'obey' });
+          await workshop.playToEnd();
+          const { played, surprises, predictions } = workshop;
+          expect(surprises).toEqual([]);
           for (const person of room.people) {
             expect(closingCountsOn(person)).toEqual([
-              `${n} of ${n} Raft ${clusters} replaced a crashed leader.`,
-              `${n} of ${n} Raft ${clusters} stopped without a quorum.`,
-              `${n} of ${n} Raft ${clusters} broke when a replica lied.`,
-              `0 of ${n} PBFT ${clusters} broke when a replica lied.`,
+              ...countsTaughtBy(present(played[0]).outcomes.length),
               `${predictions.right} of ${predictions.all} predictions came true.`,
             ]);
           }
@@ -43,7 +41,7 @@ if (isFullSize) {
   );
 }
 
-test('in a room without guests, a lesson replaces each pair of groups items', () =>
+test('in a room without guests, lessons replace the experiments', () =>
   SimulatedRoom.play(1, async (room) => {
     await room.open({ people: [{}], bots: 0, keepWriting: false });
     const index = shortWorkshop.items.findIndex(({ type }) => type === 'groups');
@@ -51,4 +49,8 @@ test('in a room without guests, a lesson replaces each pair of groups items', ()
     const { workshop } = present(roomLessonsOf(room.founder).controller);
     expect(workshop.run?.lesson).toBe('two-are-left');
     expect(nextAgendaItem(workshop)).toMatchObject({ alone: 'one-liar' });
+    expect(agendaForOnePerson(shortWorkshop).items.at(-1)).toEqual({
+      type: 'lesson',
+      id: 'two-ledgers',
+    });
   }));

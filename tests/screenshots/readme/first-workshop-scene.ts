@@ -24,8 +24,6 @@ const shootPhone = (page: Page) => shootAtSize(page, 360, 640);
 
 /** A wall ignores *Next* for a moment after each change of its page. */
 const readingMs = 2_000;
-/** Time for the groups to start, to heal or to elect, and for the wall to hear of it. */
-const electionMs = 15_000;
 
 /** Keeps the address of this machine out of the pictures. */
 async function showExampleAddress(wall: Page): Promise<void> {
@@ -73,49 +71,82 @@ async function playLesson(room: Classroom): Promise<void> {
   } while (!(await nextButton(wall, /^(Next: |Finish)/).isVisible()));
 }
 
-/** The leader of each of the two groups presses these buttons. For a bot, a person does. */
-async function pressAsLeaders({ wall, phones }: Classroom, labels: string[]): Promise<void> {
-  await wall.waitForTimeout(electionMs);
-  await expect(wall.getByText('2 of 2 clusters commit.')).toBeVisible();
-  const leaders: Page[] = [];
-  for (const phone of phones) {
-    const control = phone.getByRole('status', { name: 'Your leader' }).getByRole('button');
-    if (await control.isVisible()) await press(control);
-    else if (
-      !(await phone
-        .getByText(/^You (lead|are the primary)/)
-        .first()
-        .isVisible())
-    )
-      continue;
-    leaders.push(phone);
+/** Four neighbours form a group. The other three only wait, and are drawn into a second one. */
+async function formGroups(room: Classroom): Promise<void> {
+  const [first, ...neighbours] = room.phones.slice(0, 4) as [Page, ...Page[]];
+  await readAndPressNext(room, 'Split into groups');
+  await pressButton(first, 'New group');
+  await expect(first.getByText('You are in group 1')).toBeVisible();
+  for (const phone of neighbours) {
+    await phone.getByRole('textbox').fill('1');
+    await phone.keyboard.press('Enter');
+    await expect(phone.getByText('You are in group 1')).toBeVisible();
   }
-  expect(leaders).toHaveLength(2);
-  for (const phone of leaders) for (const label of labels) await pressButton(phone, label);
+  await readAndPressNext(room, 'Start the clusters');
 }
 
-async function playGroups(room: Classroom): Promise<void> {
-  const { wall } = room;
+const roleButtonOn = (phone: Page) =>
+  phone.getByRole('region', { name: 'Your part' }).locator('button.primary');
+
+/** Whoever has the large button presses it, until the wall says that both groups are done. */
+async function playExperiment({ wall, phones }: Classroom, instruction: string): Promise<void> {
+  await expect(wall.getByText(instruction)).toBeVisible();
+  await expect(wall.getByText('0 of 2 done')).toBeVisible();
+  while (!(await wall.getByText(fromGuide('2 of 2 done')).isVisible())) {
+    // The role may move on before the press.
+    for (const phone of phones)
+      await roleButtonOn(phone).click({ timeout: 500 }).catch(() => undefined);
+  }
+}
+
+/** Everybody predicts, and the groups begin. */
+async function predict(room: Classroom, title: string): Promise<void> {
+  await expect(room.wall.getByRole('heading', { name: title })).toBeVisible();
+  for (const [i, phone] of room.phones.entries())
+    await press(phone.locator('.answers button').nth(i % 3));
   await readAndPressNext(room, 'Split into groups');
-  await readAndPressNext(room, 'Start the clusters');
-  await pressAsLeaders(room, ['Crash']);
-  await expectQuotation(wall, '2 of 2 clusters replaced a crashed leader');
+}
+
+/** Plays the five experiments. Returns the screenshots for two pictures of the guide. */
+async function playGroups(room: Classroom) {
+  const { wall, phones } = room;
+  await formGroups(room);
+  await playExperiment(room, 'Does anybody take over?');
   await readAndPressNext(room, 'Next instruction');
-  await pressAsLeaders(room, ['Crash']);
-  await pressAsLeaders(room, ['Crash']);
-  await expectQuotation(wall, '2 of 2 clusters stopped after too many crashes');
-  await readAndPressNext(room, 'Next instruction');
-  await pressAsLeaders(room, ['Lie…', 'Start lying']);
-  await expectQuotation(wall, 'a lie broke 2 of 2 clusters');
-  await readAndPressNext(room, 'Next instruction');
-  await pressAsLeaders(room, ['Lie…', 'Start lying']);
-  await expectQuotation(wall, 'a lie broke none of 2 clusters');
-  await expect(wall.getByText('2 liars are convicted.')).toBeVisible();
-  await wall.waitForTimeout(electionMs);
+  await playExperiment(room, 'When does your cluster stop?');
+  await readAndPressNext(room, 'Bring everybody back');
+
+  await predict(room, 'Raft, one liar');
+  await playExperiment(room, 'Raft: the leader of each group lies.');
+  await readAndPressNext(room, 'Bring everybody back');
+  await expect(wall.getByText('The honest copies differ: a fork.')).toBeVisible();
+  const fork = await shootWall(wall);
+  await readAndPressNext(room, 'Next step');
+  await readAndPressNext(room, 'Next: PBFT, one liar');
+
+  await predict(room, 'PBFT, one liar');
+  const liar = await Promise.any(
+    phones.map((phone) => buttonNamed(phone, fromGuide('Tell the lie')).waitFor().then(() => phone)),
+  );
+  const groups = [await shootWall(wall), await shootPhone(liar)];
+  await playExperiment(room, 'PBFT: the leader of each group lies.');
+  await readAndPressNext(room, 'Bring everybody back');
+  await readAndPressNext(room, 'Next step');
+  await expect(wall.getByText('A word needs a quorum')).toBeVisible();
+  const votes = await shootWall(wall);
+  await readAndPressNext(room, 'Next step');
+  await readAndPressNext(room, 'Next: PBFT, several liars');
+
+  await predict(room, 'PBFT, several liars');
+  await playExperiment(room, 'has accomplices');
+  for (const next of ['Bring everybody back', 'Next step', 'Next step'])
+    await readAndPressNext(room, next);
+  return { groups, lie: [fork, votes] };
 }
 
 export const firstWorkshopScene: ReadmeScene = async (context) => {
   const wall = await context.newPage();
+  await wall.setViewportSize({ width: 1280, height: 720 });
   await showExampleAddress(wall);
   await wall.goto('/');
   await press(wall.getByRole('link', { name: fromGuide('Rooms'), exact: true }));
@@ -132,7 +163,7 @@ export const firstWorkshopScene: ReadmeScene = async (context) => {
   await pressButton(ben, 'Join');
   await readAndPressNext(room, 'Start the agenda');
   await expectQuotation(wall, 'Why keep copies?');
-  for (const name of ['Cleo', 'Dan']) {
+  for (const name of ['Cleo', 'Dan', 'Eva', 'Finn', 'Gus']) {
     const latecomer = await openPhone(wall, name);
     await pressButton(latecomer, 'Join');
     await expectQuotation(latecomer, 'Why keep copies?');
@@ -146,20 +177,19 @@ export const firstWorkshopScene: ReadmeScene = async (context) => {
   await playLesson(room);
   await readAndPressNext(room, `Next: ${fromGuide('Who takes over?')}`);
   await playLesson(room);
-  await readAndPressNext(room, 'Next: Raft in groups');
-  await playGroups(room);
-  const groups = [await shootWall(wall), await shootPhone(ben)];
-  await readAndPressNext(room, 'Bring everybody back');
-  await expectQuotation(wall, 'Trust no leader');
-  await playLesson(room);
+  await readAndPressNext(room, 'Next: The leader crashes');
+  const { groups, lie } = await playGroups(room);
   await readAndPressNext(room, 'Finish');
   await expectQuotation(wall, 'What we found out');
+  for (const lesson of ['One liar breaks Raft.', 'One liar does not break PBFT.', 'Too many liars break PBFT too.'])
+    await expectQuotation(wall, lesson);
   const end = [await shootWall(wall), await shootPhone(ben)];
 
   return {
     'first-workshop-join.png': await inOneRow(context, join),
     'first-workshop-question.png': await inOneRow(context, question),
     'first-workshop-groups.png': await inOneRow(context, groups),
+    'first-workshop-lie.png': await inOneRow(context, lie),
     'first-workshop-end.png': await inOneRow(context, end),
   };
 };

@@ -10,7 +10,7 @@ export async function splitByKeys(wall: Page): Promise<void> {
     await expect(wall.getByRole('button', { name })).toBeFocused();
     await wall.keyboard.press('Enter');
   }
-  await expect(wall.getByRole('list', { name: 'Legend' })).toBeVisible();
+  await expect(wall.getByRole('list', { name: 'Legend' })).toBeAttached();
 }
 
 export async function expectGroupSummary(wall: Page, sentence: string): Promise<void> {

@@ -1,5 +1,5 @@
 /** The screens of a split room, with real links and workers. The rules are in room-simulation/stories/groups.test.ts. */
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { answerTextOf } from '../../features/workshop/lessons/lesson-text.ts';
@@ -150,5 +150,16 @@ test('the wall fits 1 to 64 groups, and the last row can read it', async ({ page
         ratio: 0.99,
       });
   }
+  const key = page.getByRole('list', { name: 'Legend' }).getByRole('listitem');
+  const rings = page.getByRole('list', { name: 'Groups' });
+  await expect(key).toHaveCount(16);
+  const box = await rings.boundingBox();
+  const pxOf = (text: Locator) =>
+    text.evaluate((one) => parseFloat(getComputedStyle(one).fontSize));
+  expect(await pxOf(key.last())).toBeGreaterThan(await pxOf(page.getByText('Scan to join')));
+  await showSampleBoard(page, 1);
+  await expect(key).toHaveText(['commits', 'leads', 'convicted', 'bot']);
+  const { x, width } = (await rings.boundingBox()) ?? {};
+  expect(box).toMatchObject({ x, width });
   await expectAccessible(page);
 });

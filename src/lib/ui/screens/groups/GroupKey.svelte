@@ -1,62 +1,60 @@
 <script lang="ts">
-  import type { GroupBoard, GroupSeatPicture } from '#runtime/hall/group-messages.ts';
+  import type { GroupBoard } from '#runtime/hall/group-messages.ts';
+  import { fitToHeight } from '#ui/base/kit/layout/fit-to-height.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { groupStateLabel } from './board-text.ts';
   import GroupSeatSign from './GroupSeatSign.svelte';
   import GroupStateSign from './GroupStateSign.svelte';
+  import { shownSeatSignsOf, shownStatesOf } from './key-signs.ts';
 
-  /** The legend for the symbols on the groups' small rings. A broken group has the symbol of its victim. */
-  const { verb }: { readonly verb: GroupBoard['verb'] } = $props();
-  const seats: Readonly<Record<string, Partial<GroupSeatPicture>>> = {
-    leads: {},
-    crashed: { condition: 'crashed' },
-    paused: { condition: 'paused' },
-    'cut off': { condition: 'cut off' },
-    lying: { liar: 'lies' },
-    convicted: { liar: 'convicted' },
-    forked: { condition: 'forked' },
-    stopped: { condition: 'stopped' },
-    bot: { name: null },
-  };
-  const states = ['commits', 'no quorum', 'stalled', 'starting', 'silent'] as const;
+  /** The legend for the signs that the groups' rings show now. Its type shrinks if they are too many for its box. */
+  const { board }: { readonly board: GroupBoard } = $props();
 </script>
 
-<ul class="small soft" aria-label="Legend">
-  {#each states as state (state)}
-    <li><GroupStateSign {state} /><Text value={groupStateLabel(state, verb)} /></li>
-  {/each}
-  {#each Object.entries(seats) as [word, seat] (word)}
-    <li class="seat">
-      <span>
-        <GroupSeatSign
-          seat={{ name: '', condition: 'running', liar: null, ...seat }}
-          isLeader={word === 'leads'}
-        />
-      </span>
-      <Text value={word} />
-    </li>
-  {/each}
-</ul>
+<div {@attach fitToHeight}>
+  <h2 translate="no">{board.protocol}</h2>
+  <ul aria-label="Legend">
+    {#each shownStatesOf(board.groups) as state (state)}
+      <li><GroupStateSign {state} /><Text value={groupStateLabel(state, board.verb)} /></li>
+    {/each}
+    {#each shownSeatSignsOf(board.groups) as { word, seat, isLeader } (word)}
+      <li class:leader={isLeader}>
+        <span class="seat"><GroupSeatSign {seat} {isLeader} /></span>
+        <Text value={word} />
+      </li>
+    {/each}
+  </ul>
+</div>
 
 <style>
+  div {
+    min-height: 0;
+    font-size: max(0.9em, var(--fit, 1) * 1.2em);
+    line-height: max(1.2em, var(--fit, 1) * 1.6em);
+  }
+
+  h2 {
+    font-size: 1em;
+  }
+
   ul {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(7.5em, 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 7em), 1fr));
   }
 
   li {
     display: grid;
-    grid-template-columns: 1.7em auto;
+    grid-template-columns: 1.6em auto;
     align-items: center;
-    line-height: 1.45;
+    white-space: nowrap;
   }
 
   /* Leaves space for the crown above the leader's symbol. */
-  li:not(.seat) + .seat {
-    margin-top: 0.6em;
+  .leader {
+    margin-top: 0.45em;
   }
 
-  .seat > span {
-    font-size: 0.52em;
+  .seat {
+    font-size: 0.5em;
   }
 </style>

@@ -2,6 +2,7 @@
   import type { GroupSeatPicture } from '#runtime/hall/group-messages.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import ReplicaSign from '#ui/cluster/signs/ReplicaSign.svelte';
+  import { hasBotIcon } from './key-signs.ts';
 
   /**
    * One replica of a group, drawn with the room's symbols at a radius of 1em. A bot gets an icon, because small rings
@@ -12,7 +13,7 @@
     readonly isLeader: boolean;
   }
   const { seat, isLeader }: Props = $props();
-  const { name, condition, liar } = $derived(seat);
+  const { condition, liar } = $derived(seat);
   const isDown = $derived(condition === 'crashed' || condition === 'paused');
   /** A harmed replica is usually honest, so it does not get the liar's colour. */
   const isHarmed = $derived(condition === 'forked' || condition === 'stopped');
@@ -34,7 +35,7 @@
 >
   {#if isHarmed}<span class="row">
       <Icon name={condition === 'forked' ? 'branch' : 'broken'} size="1.5em" />
-    </span>{:else if name === null && !symbol}<Icon name="bot" size="1.2em" />{/if}
+    </span>{:else if hasBotIcon(seat)}<Icon name="bot" size="1.2em" />{/if}
 </ReplicaSign>
 
 <style>

@@ -56,12 +56,7 @@
         <p class="small soft">Scan to join</p>
         <p class="code"><RoomCode {code} /></p>
       </div>
-      {#if board && !board.isGathering}
-        <div class="stack tight">
-          <h2 class="small" translate="no">{board.protocol}</h2>
-          <GroupKey verb={board.verb} />
-        </div>
-      {/if}
+      {#if board && !board.isGathering}<GroupKey {board} />{/if}
     </div>
   </div>
 </SlideLayout>
@@ -107,8 +102,8 @@
 
   .side {
     display: grid;
-    gap: 0.5em;
-    align-content: space-between;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 0.7em;
   }
 
   .invitation {
@@ -133,8 +128,10 @@
       grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) 8em;
     }
 
+    /* The key has no say in the size of the grid, so the rings do not move when it changes. */
     .side {
       grid-area: 1 / 2 / 3;
+      contain: size;
     }
   }
 </style>

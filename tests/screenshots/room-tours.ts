@@ -19,6 +19,7 @@ import {
   buttonNamed,
   openLobby,
   press,
+  showWholeLobby,
   startEpoch,
   waitCommitted,
   waitForLeader,
@@ -40,6 +41,7 @@ const raftRoom: ScreenshotTour = async (context, screenshotter) => {
   await screenshotter.on('small-phone', ana, 'live-lobby');
   await screenshotter.sheet(ana.getByRole('button', { name: /^Settings / }), 'live-lobby-settings');
   await screenshotter.screen(ben, 'live-guest-lobby');
+  await showWholeLobby(ben);
   await screenshotter.sheet(buttonNamed(ben, 'Details'), 'live-lobby-details');
 
   await startEpoch(room);

@@ -248,12 +248,27 @@ export async function fillUpWithBots(page: Page, seats: number): Promise<void> {
   }
 }
 
+/** All that a guest sees of a lobby at first. */
+export const welcomeOn = (page: Page): Locator =>
+  page.getByRole('heading', { name: /, you are in\.$/ });
+
+/** Brings a guest from the welcome to the whole lobby. A facilitator has it already. */
+export async function showWholeLobby(page: Page): Promise<void> {
+  await expect(welcomeOn(page).or(buttonNamed(page, 'Details'))).toBeVisible();
+  if (!(await welcomeOn(page).isVisible())) return;
+  await press(buttonNamed(page, 'Room'));
+  await press(buttonNamed(page, 'Show invitation and settings'));
+}
+
 /** Opens *Details* of a lobby, which has the links between the devices. */
-export const openLobbyDetails = (page: Page): Promise<void> => press(buttonNamed(page, 'Details'));
+export async function openLobbyDetails(page: Page): Promise<void> {
+  await showWholeLobby(page);
+  await press(buttonNamed(page, 'Details'));
+}
 
 /** The lobby shows `n` people, with or without a seat, and all are connected with each other. */
 export async function expectLinked(page: Page, n: number): Promise<void> {
-  await expect(page.getByRole('img', { name: /^Room code/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: /^Room code/ }).or(welcomeOn(page))).toBeVisible();
   const linkedPeople = async () => {
     const members = await readRoomView(page, 'members');
     const isLinked = ({ id, linkedWith }: (typeof members)[number]) =>

@@ -16,6 +16,7 @@ import {
   press,
   startEpoch,
   openLobbyDetails,
+  showWholeLobby,
   waitCommitted,
   writeKey,
 } from '../helpers/room.ts';
@@ -96,6 +97,7 @@ test(
     const tabs = [ana, ben];
     for (const { page } of tabs) {
       await expectLinked(page, 2);
+      await showWholeLobby(page);
       await expect(page.getByText('A link is indirect')).toBeVisible();
       await openLobbyDetails(page);
       await expect(page.getByText(/connected through the server/)).toBeVisible();

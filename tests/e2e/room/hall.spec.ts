@@ -82,6 +82,7 @@ test(
     const ben = await phoneOf(wall);
     await enterHall(ben, link, 'Ben');
     await expect(ben.getByRole('heading', { name: 'Ben, you are in.' })).toBeVisible();
+    await expect(ben.locator('main').locator('a, button, input, [role=img]')).toHaveCount(0);
     await expect(wall.getByRole('list', { name: /^Who has come/ })).toHaveText('Ben');
     await expectAccessible(ben);
     const screen = await wall.context().newPage();

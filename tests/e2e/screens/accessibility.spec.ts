@@ -19,6 +19,7 @@ import {
   press,
   startEpoch,
   openLobbyDetails,
+  showWholeLobby,
   waitForLeader,
   tabsExcept,
   type NamedTab,
@@ -79,6 +80,8 @@ test(
       await held
     )();
     await expectLinked(page, 2);
+    await expectAccessible(page);
+    await showWholeLobby(page);
     await expect(page.locator('main')).toContainText(/replicas that must agree/);
     await expect(page.getByRole('table')).toHaveCount(0);
     await openLobbyDetails(page);

@@ -1,13 +1,17 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import Invite from './Invite.svelte';
   import LobbyBar from './LobbyBar.svelte';
   import LobbyPeople from './LobbyPeople.svelte';
   import LobbyStart from './LobbyStart.svelte';
+  import { describeAttendance } from './lobby-text.ts';
   import type { LobbyActions, LobbyView } from './lobby-view.ts';
+  import Welcome from './Welcome.svelte';
 
-  /** Where facilitators and guests wait for the first epoch. It fills the window. */
+  /** Where facilitators and guests wait for the first epoch. It fills the window. A guest gets only a welcome. */
   interface Props {
     readonly view: LobbyView;
     readonly actions: LobbyActions;
@@ -18,19 +22,43 @@
     readonly files: Snippet;
   }
   const { view, actions, lessonButtons, menuItems, files }: Props = $props();
-  const { header } = $derived(view);
+  const { header, members, hall } = $derived(view);
   /** Without the room config, this tab does not know whether the room waits, runs or plays a lesson. */
   const isJoining = $derived(header.phase === 'joining');
+  /** This tab's member, if it is a guest who only waits for the start. */
+  const guest = $derived(
+    header.phase === 'lobby' && !header.facilitator
+      ? members.find(({ mine, wantsSeat }) => mine && wantsSeat)
+      : undefined,
+  );
+  /** Whether the guest has asked for the whole lobby. */
+  let wantsAll = $state(false);
 </script>
 
 <div class="lobby">
-  <LobbyBar {view} {actions} {lessonButtons} {menuItems} />
+  <LobbyBar {view} {actions} {lessonButtons} {menuItems}>
+    {#if guest}
+      <button type="button" onclick={() => (wantsAll = !wantsAll)}>
+        <Icon name="sliders" /><Text value="{wantsAll ? 'Hide' : 'Show'} invitation and settings" />
+      </button>
+    {/if}
+  </LobbyBar>
   <main>
     <RoomNotes {header} {actions} />
     {#if isJoining}
       <section class="joining surface" aria-label="People">
         <LobbyPeople {view} {actions} {files} />
       </section>
+    {:else if guest && !wantsAll}
+      <Welcome
+        name={guest.name}
+        attendance={hall.isOpen ? '' : describeAttendance(members, hall)}
+        startsSoon={header.facilitation.absence === null}
+      />
+      <div class="remarks">
+        {@render files()}
+        {#if header.recorded}<p class="small soft">This room records all commands.</p>{/if}
+      </div>
     {:else}
       <div class="columns">
         <section class="invite surface" aria-label="Invitation">
@@ -75,6 +103,15 @@
 
     width: min(100% - 2 * var(--s3), 30rem);
     margin: auto;
+  }
+
+  .remarks {
+    width: min(100%, 30rem);
+    margin: 0 auto max(var(--s3), env(safe-area-inset-bottom));
+  }
+
+  .remarks > p {
+    text-align: center;
   }
 
   .columns {

@@ -22,8 +22,10 @@
     /** For facilitators: the button *Lessons*, and more buttons for the menu. */
     readonly lessonButtons: Snippet;
     readonly menuItems: Snippet;
+    /** More buttons for the menu, which affect only this screen. */
+    readonly children: Snippet;
   }
-  const { view, actions, lessonButtons, menuItems }: Props = $props();
+  const { view, actions, lessonButtons, menuItems, children }: Props = $props();
   const { header, hall } = $derived(view);
   const large = new MediaQuery(media['not-phone']);
   const wide = new MediaQuery(media.wide);
@@ -40,6 +42,7 @@
 {/snippet}
 
 {#snippet screenItems()}
+  {@render children()}
   {#if large.current && !isWall}{@render toWall()}{/if}
   {#if !header.facilitator}
     <button type="button" aria-haspopup="dialog" onclick={() => (isPairing = true)}>

@@ -12,6 +12,7 @@
   import type { LessonActions, LessonView } from '#features/workshop/ui/lessons/view.ts';
   import JoinAddress from '#ui/screens/lobby/JoinAddress.svelte';
   import WallLobby from '#ui/screens/lobby/WallLobby.svelte';
+  import Welcome from '#ui/screens/lobby/Welcome.svelte';
   import BlankWall from '#ui/panels/people/BlankWall.svelte';
   import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
   import PairingSheet from '#ui/panels/people/PairingSheet.svelte';
@@ -22,7 +23,6 @@
   import Text from '#ui/base/translation/Text.svelte';
   import HallCluster from './HallCluster.svelte';
   import HallKeptOut from './HallKeptOut.svelte';
-  import HallWelcome from './HallWelcome.svelte';
   import HallWriteForm from './HallWriteForm.svelte';
   import { raiseHandLabels, hallCountText, connectionProblemText } from './hall-text.ts';
 
@@ -100,26 +100,23 @@
   <div role="status">
     {#if isTroubled && hasLasted}
       <p class="note row wash-unknown"><Icon name="warning" /><Text value={trouble} /></p>
-    {:else if isHandRaised && (lesson || summary || cluster)}
+    {:else if isHandRaised}
       <p class="note small soft"><Text value={raiseHandLabels.raised} /></p>
     {/if}
   </div>
 {/snippet}
 
-{#snippet hand()}
-  <button
-    class:primary={isHandRaised}
-    type="button"
-    title={raiseHandLabels.lowered}
-    onclick={() => guest.raiseHand(!isHandRaised)}
-  >
-    <Icon name="hand" /><Text value={isHandRaised ? 'Lower my hand' : 'Raise my hand'} />
-  </button>
-{/snippet}
-
 {#snippet foot()}
   {#if !isWall}
-    {#if lesson || summary || cluster}<div class="in-foot">{@render hand()}</div>{/if}
+    <button
+      class="hand"
+      class:primary={isHandRaised}
+      type="button"
+      title={raiseHandLabels.lowered}
+      onclick={() => guest.raiseHand(!isHandRaised)}
+    >
+      <Icon name="hand" /><Text value={isHandRaised ? 'Lower my hand' : 'Raise my hand'} />
+    </button>
     <button class="quiet" type="button" aria-haspopup="dialog" onclick={() => (isMoreOpen = true)}>
       More
     </button>
@@ -166,33 +163,39 @@
         <Text value="{isWall ? '' : 'This is the end of the workshop. '}What surprised you?" />
       </p>{/snippet}
   </SlideLayout>
-{:else if isWall && !cluster}
-  <WallLobby {code} url={inviteUrl} names={[]} people={guestState.people} {notes} {foot} />
-{:else}
+{:else if cluster}
   <SlideLayout {isWall} {notes} {foot}>
     {#snippet head()}
       <div>
         <h1><Text value={roomDisplayName(code, hostName)} /></h1>
-        {#if cluster}<p class="soft small number">
-            <Text value={hallCountText(guestState.people)} />
-          </p>{/if}
+        <p class="soft small number"><Text value={hallCountText(guestState.people)} /></p>
       </div>
     {/snippet}
-    {#if cluster}<HallCluster {cluster} />{:else}<HallWelcome {guestState} />{/if}
+    <HallCluster {cluster} />
     {#snippet caption()}
       {#if isWall}
-        <p><Text value="The cluster runs" /> <span translate="no">{cluster?.protocol}</span>.</p>
-      {:else if cluster}
-        <HallWriteForm {guestState} onWrite={(put) => guest.write(put)} />
+        <p><Text value="The cluster runs" /> <span translate="no">{cluster.protocol}</span>.</p>
       {:else}
-        <div class="hand stack">
-          <p role="status">
-            <Text value={isHandRaised ? raiseHandLabels.raised : raiseHandLabels.lowered} />
-          </p>
-          {@render hand()}
-        </div>
+        <HallWriteForm {guestState} onWrite={(put) => guest.write(put)} />
       {/if}
     {/snippet}
+  </SlideLayout>
+{:else if isWall}
+  <WallLobby {code} url={inviteUrl} names={[]} people={guestState.people} {notes} {foot} />
+{:else}
+  <SlideLayout {isWall} {notes} {foot}>
+    {#snippet head()}<p class="small soft">
+        <Text value={roomDisplayName(code, hostName)} />
+      </p>{/snippet}
+    {#if name === ''}
+      <h1 class="greeting">Entering the hall…</h1>
+    {:else}
+      <Welcome
+        {name}
+        attendance={guestState.people > 0 ? hallCountText(guestState.people) : ''}
+        startsSoon={guestState.isHostReachable}
+      />
+    {/if}
   </SlideLayout>
 {/if}
 
@@ -230,17 +233,16 @@
     padding: var(--s2) var(--edge);
   }
 
-  .in-foot {
+  .hand {
     margin: var(--s1) var(--s1) var(--s1) 0;
+  }
+
+  .greeting {
+    margin: auto;
+    font-size: 1.25em;
   }
 
   .leave {
     margin-left: auto;
-  }
-
-  .hand {
-    width: min(100%, 32em);
-    margin-inline: auto;
-    font-size: var(--t-m);
   }
 </style>

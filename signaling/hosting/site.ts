@@ -1,4 +1,4 @@
-/** Serves the built page, `/health`, `/metrics` and `/addresses` over HTTP. */
+/** Serves the built page, the short addresses of rooms, `/health`, `/metrics` and `/addresses` over HTTP. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
@@ -10,6 +10,7 @@ import sirv from 'sirv';
 import type { LanAddress } from '../rules/lan-address.ts';
 import { momentQuery } from '../rules/moment-query.ts';
 import { isLocalRequest, isPrivateRequest } from './client-address.ts';
+import { redirectShortAddress } from './short-address.ts';
 
 export interface SiteOptions {
   /** The folder that `npm run build` writes. */
@@ -97,6 +98,7 @@ export function createSiteHandler({
         isLocalRequest(request) ? lanAddresses(request.socket.localPort ?? 0) : [],
       );
     }
+    if (redirectShortAddress(request, response)) return;
     if (!existsSync(join(folder, 'index.html'))) {
       return respondWithText(
         response,

@@ -36,7 +36,7 @@ function replaceLiveTexts(): void {
     [/\b\d+(:\d\d)+(\.\d+)?\b/g, '0:00'],
     [/\b(?=[a-f]*\d)[0-9a-f]{4,}\b/g, '0000'],
     // A room's code, but not a message such as COMMIT within a sentence.
-    [/^[0-9A-Z]{6}$/g, 'ABCDEF'],
+    [/(?<=^|\/)[0-9A-Z]{6}$/g, 'ABCDEF'],
   ];
   const replace = (): void => {
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);

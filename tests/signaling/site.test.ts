@@ -68,12 +68,39 @@ test('the page answers at /', async () => {
   expect(answer).toContain('the page');
 });
 
-test.each(['/synod', '/synod/', '/room/ABC234?x=1', '/v1.2/deep/er/', '//elsewhere.example/'])(
+test.each(['/synod', '/synod/', '/room/K7PQ2XY?x=1', '/v1.2/deep/er/', '//elsewhere.example/'])(
   '%s is no file: it gets the page, which finds its files there, too',
   async (path) => {
     expect(await ask(path)).toMatch(/^HTTP\/1.1 200[^]*the page/);
   },
 );
+
+test.each([
+  ['/K7PQ2X', '/'],
+  ['/k7pQ2x/', '/'],
+  ['/K7PQ2X?f=0123&next=//elsewhere.example', '/'],
+  ['/a/synod/k7pq2x', '/a/synod/'],
+  ['/a/synod/K7PQ2X/', '/a/synod/'],
+  ['//elsewhere.example/K7PQ2X', '//elsewhere.example/'],
+])(
+  '[T8] %s leads to the room at %s on the same host, with nothing but its code',
+  async (path, page) => {
+    const answer = await ask(path, 'GET', '', 'elsewhere.example');
+    expect(answer).toMatch(/^HTTP\/1.1 302[^]*cache-control: no-store/i);
+    const [, location = ''] = /^location: (.*)$/im.exec(answer) ?? [];
+    for (const site of ['http://here.example', 'https://here.example/stripped']) {
+      expect(new URL(location, site + path).href).toBe(`${site}${page}#/r/K7PQ2X`);
+    }
+  },
+);
+
+test('a short address hides no file and no other answer', async () => {
+  expect(await ask('/health')).toContain('"ok":true');
+  expect(await ask('/K7PQ2X/favicon.svg')).toContain('<svg/>');
+  expect(await ask('/K7PQ2X/index.html')).toContain('the page');
+  expect(await ask('/K7PQ2X/addresses')).toContain('192.0.2.1');
+  expect(await ask('/a.K7PQ2X')).toMatch(/^HTTP\/1.1 404/);
+});
 
 test('a proxy may keep its path before the names of our files', async () => {
   expect(await ask('/a/synod/_app/immutable/app.3f2a.js')).toMatch(/immutable[^]*export {};/);

@@ -103,3 +103,9 @@ export async function expectReadableWall(page: Page, ...unsaid: readonly RegExp[
   await expect(page.locator('.slide.wall')).toBeVisible();
   await expect.poll(() => wallFaults(page, unsaid)).toEqual([]);
 }
+
+/** Opens the short address that `wall` shows, in small letters and on this machine. */
+export async function typeAddressOf(wall: Page, phone: Page): Promise<void> {
+  const address = await wall.getByText(/^\S+:\d+\/[0-9A-Z]{6}$/).innerText();
+  await phone.goto(address.replace(/^.*:/, 'http://localhost:').toLowerCase());
+}

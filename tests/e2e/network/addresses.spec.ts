@@ -93,6 +93,20 @@ test('the page runs under any path of our server, with or without the last slash
   await expectWayBack(page, `${url}/${link.hash}`);
 });
 
+test('the short address leads into its room, in any case and under any path', async ({
+  page,
+  server,
+}) => {
+  for (const url of [server.url, `${server.url}/some/synod`]) {
+    const code = await startRoom(page, 'Ana', url);
+    await expect(page.getByText(new RegExp(`${url.replace(/.*:/, ':')}/${code}$`))).toBeVisible();
+    for (const typed of [code, `${code.toLowerCase()}/`]) {
+      await expectWayBack(page, `${url}/${typed}`);
+      expect(page.url()).toBe(`${url}/#/r/${code}`);
+    }
+  }
+});
+
 test('the lecturer chooses an address, the wall follows a change, and an empty lobby helps', async ({
   page,
 }) => {

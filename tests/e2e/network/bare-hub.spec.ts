@@ -1,6 +1,7 @@
 /** signaling/hub.ts is a whole signaling server: it needs no limits, metrics or bus. */
 import { createServer } from 'node:http';
 import sirv from 'sirv';
+import { redirectShortAddress } from '#signaling/hosting/short-address.ts';
 import { openBareHub } from '../../signaling/bare-hub.ts';
 import { expectDirectLinks } from '../helpers/direct-links.ts';
 import { test } from '../helpers/fixtures.ts';
@@ -19,9 +20,10 @@ test(
   async ({ context, atEnd }) => {
     const serveFile = sirv('build');
     // Without a list at /addresses, the page takes its host for a static one, and goes to a PeerServer.
-    const site = createServer((request, response) =>
-      request.url === '/addresses' ? response.end('[]') : serveFile(request, response),
-    );
+    const site = createServer((request, response) => {
+      if (request.url === '/addresses') response.end('[]');
+      else if (!redirectShortAddress(request, response)) serveFile(request, response);
+    });
     const { port, close } = await openBareHub({}, site);
     atEnd(close);
     const room = await openLobby(context, 2, { url: `http://localhost:${port}` });

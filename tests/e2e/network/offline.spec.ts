@@ -52,3 +52,17 @@ test('after one visit under a path of a static host, a reload works offline, and
   await enterName(page, 'Ana');
   await expect(page.getByText('A room needs a network')).toBeVisible();
 });
+
+test('a short address passes the offline copy, and the page says that its room does not exist', async ({
+  page,
+  server,
+}) => {
+  await page.goto(server.url);
+  await expectCachedVersion(page, builtVersion());
+  await loadFresh(page, `${server.url}/k7pq2x`);
+  await enterName(page, 'Ben');
+  await expect(
+    page.getByRole('heading', { name: 'There is no room with this code' }),
+  ).toBeVisible();
+  expect(page.url()).toBe(`${server.url}/#/r/K7PQ2X`);
+});

@@ -73,7 +73,7 @@ test(
     await press(start.getByRole('button'));
     await expect(ana.page).toHaveURL(/#\/r\/[0-9A-Z]{6}\?peers=/);
     await expect.poll(() => signalingOn(ana.page)).toBe('connected');
-    await ben.page.goto(ana.page.url());
+    await ben.page.goto(await ana.page.getByText(/\/#\/r\/\w{6}\?peers=[^&]+$/).innerText());
     await enterName(ben.page, ben.name);
     for (const { page } of tabs) await expectLinked(page, 2);
     await askForNoBots(ana.page);

@@ -9,6 +9,7 @@ import { pressByKeyboard } from '../helpers/keyboard.ts';
 import {
   beScreen,
   tabAt,
+  enterName,
   expectCommandDone,
   expectEpoch,
   expectLinked,
@@ -22,22 +23,29 @@ import {
   storedValueCell,
   waitCommitted,
   waitForLeader,
+  welcomeOn,
   writeKey,
 } from '../helpers/room.ts';
 import { drawIntervalMs, leaderNode } from '../helpers/screen.ts';
-import { expectReadableWall } from '../helpers/wall.ts';
+import { expectReadableWall, typeAddressOf } from '../helpers/wall.ts';
 import { pressInSlideMenu } from '../helpers/slide-foot.ts';
 
 test(
   'a facilitator without a seat shows the room, and no controls',
   { tag: '@layout' },
   async ({ context }) => {
-    const room = await openLobby(context, 4);
-    const wall = tabAt(room.tabs, 0);
-    const voter = tabAt(room.tabs, 1);
+    const lobby = await openLobby(context, 3);
+    const wall = tabAt(lobby.tabs, 0);
+    const voter = tabAt(lobby.tabs, 1);
     await beScreen(wall.page);
+    const dan = { name: 'Dan', page: await context.newPage() };
+    await typeAddressOf(wall.page, dan.page);
+    await enterName(dan.page, dan.name);
+    await expect(welcomeOn(dan.page)).toHaveText('Dan, you are in.');
+    await expect(dan.page.locator('main').locator('a, button, input, [role=img]')).toHaveCount(0);
+    const room = { ...lobby, tabs: [...lobby.tabs, dan] };
+    for (const { page } of room.tabs) await expectLinked(page, 4);
     await expect(wall.page.getByRole('heading', { name: '3 people have come' })).toBeVisible();
-    await expect(wall.page.getByText(`/#/r/${room.code}`)).toBeVisible();
     await expect(wall.page.locator('input, table')).toHaveCount(0);
     await expectReadableWall(wall.page);
     await pressInSlideMenu(wall.page, 'Settings');

@@ -37,10 +37,10 @@ async function showExampleAddress(wall: Page): Promise<void> {
 
 /** Opens the address that the wall shows, on this machine. */
 async function openPhone(wall: Page, name: string): Promise<Page> {
-  const address = await wall.getByText(/^http:\S+#\/r\/\w{6}$/).innerText();
+  const address = await wall.getByText(/^[\d.:]+\/\w{6}$/).innerText();
   const phone = await wall.context().newPage();
   await phone.setViewportSize({ width: 360, height: 640 });
-  await phone.goto(`/${new URL(address).hash}`);
+  await phone.goto(new URL(`http://${address}`).pathname);
   await phone.getByLabel(fromGuide('Your name')).fill(name);
   return phone;
 }

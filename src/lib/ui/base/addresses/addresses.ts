@@ -85,14 +85,20 @@ export function parsePeerServerParams(invitation: string): PeerServerConfig | nu
   return place.success ? place.output : null;
 }
 
+/** The scheme that browsers add by themselves: `https://`, and `http://` before an IPv4 address. */
+const impliedScheme = /^https:\/\/(?![\d.]+[:/])|^http:\/\/(?=[\d.]+[:/])/;
+
 /**
- * The part of an invitation that a person can type: the site, the room's code, and its PeerServer if it has one.
- * Browsers add `https://` by themselves.
+ * The shortest address that a person can type to follow an invitation. A room without a PeerServer is on our own server,
+ * which knows `ADDRESS/CODE`. Any other room may be on a static host, and needs the page's route and the PeerServer.
  */
 export function typedAddressOf(invitation: string): string {
   const server = queryOf(invitation).get(serverParameter);
-  const address = invitation.replace(/^https:\/\//, '').replace(/(#[^?]*)\?.*/, '$1');
-  return address + peerServerQuery(server === null ? null : { server, ice: '' }, {});
+  const address =
+    server === null
+      ? invitation.replace(/[^/]*#\/r\/(\w+).*/, '$1')
+      : invitation.replace(/(#[^?]*)\?.*/, '$1') + peerServerQuery({ server, ice: '' }, {});
+  return address.replace(impliedScheme, '');
 }
 
 /** The invitation link for a second device of the founder, with the code that it must send. */

@@ -6,6 +6,7 @@
   import QrCode from '#ui/base/kit/graphics/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import AddressPicker from './AddressPicker.svelte';
+  import JoinAddress from './JoinAddress.svelte';
   import RoomCode from './RoomCode.svelte';
 
   /** The room code and its QR code, readable from the back of a room. A tap enlarges the QR code to the full screen. */
@@ -40,6 +41,7 @@
       <QrCode text={url} label="QR code of {url}" />
     </button>
   </div>
+  <p class="typed"><span class="soft">or type</span> <JoinAddress {url} /></p>
   {#if site?.warning}<p class="warning small tone-unknown"><Text value={site.warning} /></p>{/if}
   <div class="link"><CopyField text={url} label="Invite link" /></div>
   {#if site && site.choices.length > 1}<div class="address"><AddressPicker {site} /></div>{/if}
@@ -53,7 +55,7 @@
     <button type="button" aria-label="Close" onclick={() => (full = false)}>
       <span class="big"><QrCode text={url} label="QR code of {url}" /></span>
       <span class="code"><RoomCode {code} /></span>
-      <span translate="no" class="mono url">{url}</span>
+      <span class="url"><JoinAddress {url} /></span>
     </button>
   </dialog>
 {/if}
@@ -88,6 +90,12 @@
     border: 1px solid var(--line);
     background: #fff;
     cursor: zoom-in;
+  }
+
+  .typed {
+    font-size: var(--t-l);
+    line-height: 1.2;
+    text-align: center;
   }
 
   .card {
@@ -128,6 +136,10 @@
 
     .card .code {
       font-size: min(11cqi, 3rem);
+    }
+
+    .card .typed {
+      display: none;
     }
 
     .card .address {
@@ -186,7 +198,7 @@
   }
 
   .url {
-    font-size: clamp(0.8rem, 2.6vmin, 1.6rem);
-    font-weight: var(--regular);
+    font-size: max(1rem, 4.4vmin);
+    line-height: 1.2;
   }
 </style>

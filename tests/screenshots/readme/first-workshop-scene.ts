@@ -78,7 +78,7 @@ async function formGroups(room: Classroom): Promise<void> {
   await pressButton(first, 'New group');
   await expect(first.getByText('You are in group 1')).toBeVisible();
   for (const phone of neighbours) {
-    await phone.getByRole('textbox').fill('1');
+    await phone.getByRole('spinbutton').fill('1');
     await phone.keyboard.press('Enter');
     await expect(phone.getByText('You are in group 1')).toBeVisible();
   }

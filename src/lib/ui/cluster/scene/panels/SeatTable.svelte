@@ -19,9 +19,18 @@
   const { scene, hasFacts, hasStatuses } = $derived(context);
   const { rows } = $derived(table);
   const isByColumn = $derived(hasSeatColumns(table, context));
+  /** In a conflict, liars move to the outer edges, so that the sign ≠ stands between honest seats. */
+  const sides = $derived(
+    seatsBySide(scene).map((side, i) => {
+      if (!rows.some(({ isConflict }) => isConflict)) return side;
+      const liars = side.filter(({ seat }) => seat.liar);
+      const honest = side.filter(({ seat }) => !seat.liar);
+      return i === 0 ? [...liars, ...honest] : [...honest, ...liars];
+    }),
+  );
   /** The seats in display order, with `null` for the divider between two sides of a partition. */
   const tracks = $derived(
-    seatsBySide(scene).flatMap((side, i) => (i > 0 && !scene.distance ? [null, ...side] : side)),
+    sides.flatMap((side, i) => (i > 0 && !scene.distance ? [null, ...side] : side)),
   );
   const trackSizes = $derived(
     tracks.map((one) => (one ? (isByColumn ? 'minmax(0, 1fr)' : 'auto') : '0.2em')).join(' '),

@@ -5,6 +5,7 @@
 import { render } from 'svelte/server';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
+import { isItFinalLesson } from '#features/workshop/lessons/content/byzantine/is-it-final.ts';
 import { trustNobodyLesson } from '#features/workshop/lessons/content/byzantine/trust-nobody.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
@@ -24,6 +25,7 @@ import { messageFlowIn, sceneAsSeenBy } from '#ui/cluster/scene/replica-view.ts'
 import Scene from '#ui/cluster/scene/Scene.svelte';
 import { nonEmpty, present } from '../../../setup/present.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
+import { cellsIn } from './claims/claim.ts';
 import { playLessonUntil } from './play-lesson.ts';
 import { resultWithSceneOf, sceneMismatches } from './scene-mismatches.ts';
 import { wallSlidesOf, wordySlides } from './wall-slides.ts';
@@ -107,7 +109,7 @@ const figures: Record<string, Record<string, (term: number) => readonly object[]
     Write: () => [sent('requests'), sent('PRE-PREPARE'), ...slotVotes(0), sent('replies')],
   },
   'only-one-saw-it': {
-    Write: () => [sent('PRE-PREPARE'), ...slotVotes(0)],
+    Write: () => slotVotes(0).slice(1),
     Heal: (view) => [
       signed('VIEW-CHANGE', { view }),
       signed('NEW-VIEW', { view }),
@@ -161,7 +163,7 @@ function goToResult(simulation: SimulatedLesson, step: number) {
   return { scene, flow: present(messageFlowIn(scene)) };
 }
 
-const withoutDiagram = ['Why three?', 'Why HotStuff?'];
+const withoutDiagram = ['Votes', 'Why three?', 'Why HotStuff?'];
 
 const plays = lessons
   .filter(({ steps }) => steps.some(({ isReview }) => isReview))
@@ -235,6 +237,33 @@ test('the wall says why an election failed, and shows its votes', async () => {
   expect(sceneMismatches(result)).toEqual([]);
   playLessonUntil(simulation, ({ phase }) => phase === 'verdict');
   expect(wordySlides(wallSlidesOf(whoTakesOverLesson, simulation.run))).toEqual([]);
+});
+
+test('the table of an election has the requests in the order of their arrival', async () => {
+  const simulation = await SimulatedLesson.open(whoTakesOverLesson, splitVoteSeed);
+  playLessonUntil(simulation, (run) => run.step === 3 && run.phase === 'result');
+  const { scene } = resultWithSceneOf(simulation);
+  const { term } = present(simulation.timeline.simulation.summary(1));
+  const pattern = { hasArrived: true, ...sent('RequestVote', { term, preVote: false }) };
+  const requests = (await trafficOf(simulation)).filter((one) => matches(one, pattern));
+  const candidates = new Set(requests.map(({ from }) => from));
+  expect(candidates.size).toBeGreaterThan(1);
+  for (const [place, seat] of nonEmpty([...scene.seats.entries()].slice(1))) {
+    const senders = requests.filter(({ to }) => to === place).map(({ from }) => present(from));
+    const order = new Set([...(candidates.has(place) ? [place] : []), ...senders]);
+    const cells = cellsIn(scene, 'asked', [seat]);
+    expect(cells.map(({ text }) => text)).toEqual([...order].map((i) => scene.seats[i]?.name));
+    expect(cells.map(({ state }) => state === 'done')).toEqual([...order].map((_, i) => i === 0));
+  }
+});
+
+test('the sign of a conflict stands between two honest replicas, not beside the liar', async () => {
+  const simulation = await SimulatedLesson.open(isItFinalLesson, 1);
+  playLessonUntil(simulation, (run) => run.step === 5 && run.phase === 'result');
+  const { body } = render(Scene, { props: { scene: resultWithSceneOf(simulation).scene } });
+  const drawn = body.slice(body.indexOf('<div class="parts'));
+  const order = drawn.match(/\b(Ana|Ben|Eva|Ida|class="unequal)\b/g)?.slice(0, 5);
+  expect(order).toEqual(['Ana', 'Eva', 'class="unequal', 'Ida', 'Ben']);
 });
 
 test('the live ring shows a candidate with its term and its votes', async () => {

@@ -10,9 +10,9 @@ const arrowsFrom = (scene: ClusterScene, seat: SceneSeat, name: string | undefin
     .filter((phase) => phase.name.toLowerCase() === name)
     .flatMap(({ arrows }) => arrows.filter(({ from }) => from === scene.seats.indexOf(seat)));
 
-/** Its cells at the end of its lane, in the rows whose labels contain `label`. */
+/** Its cells in a table or at the end of its lane, in the rows whose labels contain `label`. */
 const stateOf = (scene: ClusterScene, seat: SceneSeat, label = '') =>
-  panelsOf(scene, 'flow')
+  [...panelsOf(scene, 'flow'), ...panelsOf(scene, 'table')]
     .flatMap(({ rows }) => rows.filter((row) => row.label.toLowerCase().includes(label)))
     .flatMap(({ cells }) => cells[scene.seats.indexOf(seat)] ?? []);
 

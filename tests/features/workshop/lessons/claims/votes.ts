@@ -74,6 +74,21 @@ const lieClaims: readonly Claim[] = [
     },
   ],
   [
+    /vote only once, so \w+ and \w+ cannot both get (\d)/,
+    ({ scene, words: [needed] }) => {
+      const rows = tallyRowsOf(scene).filter(({ quorum }) => quorum?.count === Number(needed));
+      const voters = rows.map(({ cells }) => cells.flatMap(({ note }) => note ?? []));
+      return (
+        rows.length === 2 &&
+        voters.some(({ length }) => length < Number(needed)) &&
+        scene.seats.every(
+          ({ name, liar }) =>
+            voters.filter((names) => names.includes(name)).length === (liar ? 2 : 1),
+        )
+      );
+    },
+  ],
+  [
     /WHO: each voted for both/,
     ({ who, scene }) =>
       who.every(({ name }) =>

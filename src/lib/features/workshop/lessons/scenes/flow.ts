@@ -95,7 +95,10 @@ export function sceneFlowOf(flow: StepFlow, seats: readonly ReportedReplica[]): 
   };
 }
 
-/** The scene for a verdict. A diagram becomes a summary: it stresses no phase and no name, and shows each phase's rule. */
+/**
+ * The scene for a verdict. A diagram becomes a summary: it stresses no phase and no name, and shows each phase's rule.
+ * A panel below the diagram is its summary already, and replaces it.
+ */
 export function withFlowSummary(scene: ClusterScene): ClusterScene {
   const [flow, ...below] = scene.panels;
   if (flow?.type !== 'flow') return scene;
@@ -103,6 +106,6 @@ export function withFlowSummary(scene: ClusterScene): ClusterScene {
   return {
     ...scene,
     seats: scene.seats.map((seat) => ({ ...seat, isMarked: false })),
-    panels: [{ ...flow, phases, carries: [], rows: [] }, ...below],
+    panels: below.length > 0 ? below : [{ ...flow, phases, carries: [], rows: [] }],
   };
 }

@@ -81,7 +81,7 @@ export const oneListLesson: Lesson = {
         writeLunchAct('C', 'rice'),
       ].map(asSimultaneousAct),
       show: (observed) => ({ panels: [lunchOrderTable(observed)] }),
-      waits: 'all copies',
+      waits: 'each replica to show its lunch',
       until: (observed) =>
         isQuiescent(observed) && allHaveLunch(observed.all, majorityLunch(observed)),
       settles: true,

@@ -57,7 +57,7 @@ const write: Omit<LessonStep, 'caption'> = {
   title: 'Write',
   acts: [writeLunchAct('A', 'pizza')],
   show: throughTheOutage,
-  waits: 'all copies',
+  waits: 'each replica to show its data',
   until: ({ all, isAnswered }) => isAnswered && allHaveLunch(all, 'pizza'),
 };
 const outage: LessonStep = {

@@ -94,7 +94,7 @@ export const rollTheDiceLesson: Lesson = {
       },
       caption: 'The replicas hold a raffle.',
       acts: [roleAct('A', `Write ticket = ${randomCallText}`, { send: draw })],
-      waits: 'all copies',
+      waits: 'each replica to show its data',
       until: isExecuted,
       settles: true,
       recap: 'Each replica draws',
@@ -129,7 +129,7 @@ export const rollTheDiceLesson: Lesson = {
       caption: 'In this raffle, only the writer may draw.',
       acts: [roleAct('A', 'Draw a number, then write it', { send: draw, rollsFirst: true })],
       recap: 'The writer draws',
-      waits: 'all copies',
+      waits: 'each replica to show its data',
       until: isExecuted,
       show: ({ all }) => ticketsPicture(all, ticketRow('drew', sentTicket)),
       result: ({ all }) => {

@@ -6,7 +6,7 @@ import {
   type Lesson,
   type ObservedCluster,
 } from '../../lesson.ts';
-import { barsPanel } from '../../scenes/charts.ts';
+import { barsPanel, tallyPanel } from '../../scenes/charts.ts';
 import { textCell, valueCell, type SeatRow } from '../../scenes/step-picture.ts';
 import { blockRow } from '../../walk-throughs/hotstuff-block.ts';
 import {
@@ -88,6 +88,11 @@ const messageCounts = barsPanel(
   ]),
 );
 
+const certificateSizes = tallyPanel('One QC of 100 replicas', [
+  { label: 'As a list', cells: [textCell(`${byzantineQuorum(100)} signatures`)] },
+  { label: 'As a threshold signature', cells: [textCell('1 signature', 'done')] },
+]);
+
 /** The picture of a phase in which the leader shows the certificate `name`. */
 const certificateShown = (run: View, name: string, { messages }: Phase, votes?: CountedPhase) => ({
   carries: [
@@ -162,7 +167,7 @@ export const collectTheVotesLesson: Lesson = {
         text: 'Where do the votes go?',
         answers: ['Only to the leader.', 'To all, as in PBFT.', 'To the client.'],
         right: 0,
-        why: 'A leader cannot forge a signature. So it may collect 2f + 1 votes, and show them to all. That takes n messages, not n × n.',
+        why: 'A leader cannot forge votes. So it may collect them: n messages, not n × n.',
       },
       adds: [2],
       settles: true,
@@ -174,7 +179,7 @@ export const collectTheVotesLesson: Lesson = {
         rows: [countRow(run, run.phases[2]), blockRow(run.proposal, run.phases[1].messages)],
       }),
       result: ({ leader, phases }) =>
-        `${leader.name} counted ${phases[2].count} votes, including its own. They form a QC, so no other block wins this view. A vote names its phase, and counts only there.`,
+        `${leader.name} counted ${phases[2].count} votes, including its own. They form a QC, so no other block wins this view.`,
     }),
     oneView.review({
       title: 'First QC',
@@ -195,14 +200,14 @@ export const collectTheVotesLesson: Lesson = {
           'It votes a third time.',
         ],
         right: 2,
-        why: 'It may be the only one that gets this QC. It locks now, and executes when it knows that a quorum is locked.',
+        why: 'A replica may be alone with this QC. So it executes only when a quorum is locked.',
       },
       adds: [5, 6],
       carrier: 5,
       settles: true,
       show: (run) => certificateShown(run, 'precommitQC', run.phases[5], run.phases[6]),
       result: ({ leader }) =>
-        `${leader.name} sent COMMIT with this precommitQC. The replicas locked pizza, and voted. They now refuse any conflicting block, unless it has a newer QC.`,
+        `${leader.name} sent COMMIT with this precommitQC. The replicas locked pizza: they refuse conflicting blocks without a newer QC.`,
     }),
     oneView.review({
       title: 'Decide',
@@ -214,11 +219,11 @@ export const collectTheVotesLesson: Lesson = {
     }),
     oneView.explain({
       title: 'Why HotStuff?',
-      show: () => [messageCounts],
+      show: () => [messageCounts, certificateSizes],
       result: () =>
-        `With 4 replicas, HotStuff saves nothing. With 100, PBFT needs ${pbftMessages(100)} messages, because everybody sends to everybody. HotStuff needs ${hotStuffMessages(100)} messages, but takes more rounds.`,
+        `With 100 replicas, PBFT needs ${pbftMessages(100)} messages. HotStuff needs ${hotStuffMessages(100)} messages: their number grows linearly. The bytes grow linearly only if threshold signatures combine each QC’s ${byzantineQuorum(100)} signatures into one.`,
     }),
   ],
   verdict:
-    'The leader turns each round of votes into a QC, and shows it to all. The first prepares a block, the second locks it, the third commits it.',
+    'With three rounds of votes, a quorum stores a QC before anybody locks. If the leader fails, the next one gets that QC from any 3 NEW-VIEWs.',
 };

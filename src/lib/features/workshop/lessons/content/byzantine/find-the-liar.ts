@@ -62,7 +62,7 @@ export const findTheLiarLesson: Lesson = {
           'None. They stop for ever.',
         ],
         right: 1,
-        why: 'Replicas compare what they were told before they execute it. Two different proposals cannot both get a quorum.',
+        why: 'Replicas compare what they were told. Under one primary, two proposals for a slot cannot both get a quorum.',
         situation: { will: { L: 'send conflicting proposals' } },
       },
       caption: 'The screens hide who the primary is.',

@@ -27,13 +27,6 @@ import { blockRow, blockStageCell } from '../../walk-throughs/hotstuff-block.ts'
 import { messagesWith, votePhase, type Transmission } from '../../walk-throughs/transmissions.ts';
 import { quorumCountRow, walkThrough } from '../../walk-throughs/walk-through.ts';
 
-const proposalRules = [
-  'pizza is proposed',
-  'one QC: prepared',
-  'two QCs: locked',
-  'three QCs: committed',
-];
-
 /** Finds the block with the write "pizza", and its descendants in the next three views (§5 of the HotStuff paper). */
 function findChain({ seats, transmissions }: ObservedCluster) {
   const all = transmissions();
@@ -57,11 +50,9 @@ function findChain({ seats, transmissions }: ObservedCluster) {
       messagesWith(all, { name: 'VOTE', term: term - 1, to: from }),
       byzantineQuorum(seats),
     );
-  const phases = blocks.flatMap((block, place) => [
-    ...(block === first
-      ? []
-      : [{ ...votesBefore(block), rule: `${byzantineQuorum(seats)} of ${seats}` }]),
-    { name: 'PROPOSAL', rule: proposalRules[place] ?? '', messages: proposalsOf(block) },
+  const phases = blocks.flatMap((block) => [
+    ...(block === first ? [] : [votesBefore(block)]),
+    { name: 'PROPOSAL', messages: proposalsOf(block) },
   ]);
   return { phases, seats, blocks, proposalsOf, votesBefore };
 }
@@ -146,7 +137,7 @@ const lockSteps: readonly LessonStep[] = [
         'Yes. It gets certificates too.',
       ],
       right: 2,
-      why: 'A certificate prevents another block only in the same view. In later views, the locks protect a block that somebody may have committed.',
+      why: 'A certificate excludes other blocks only in its own view. In later views, only locks protect pizza.',
     },
     caption:
       'Voters ignore their locks. Only {A} is faulty: {L} keeps running, but the network fails.',
@@ -157,7 +148,7 @@ const lockSteps: readonly LessonStep[] = [
     settles: true,
     result: ({ L, B, C }) =>
       [L, B, C].map(firstCommittedWrite).join() === 'pizza,soup,soup'
-        ? '{L} has committed pizza. {B} and {C} have committed soup in the same place, after votes against their locks: the logs contradict each other.'
+        ? '{L} has committed pizza. {B} and {C} have committed soup instead, against their locks: the logs contradict each other.'
         : unexpectedOutcome('Soup has not replaced a committed block.'),
   },
   {
@@ -170,7 +161,7 @@ const lockSteps: readonly LessonStep[] = [
     until: ({ B, C }) => B.committed > 0 && C.committed > 0,
     result: ({ L, B, C }) =>
       [L, B, C].every((one) => firstCommittedWrite(one) === 'pizza')
-        ? 'Only {A} lies. {B} and {C} kept their locks, so soup got too few votes. Later leaders built on pizza, and now {L}, {B} and {C} have committed pizza.'
+        ? '{B} and {C} kept their locks, so soup got too few votes. Blocks that conflict with a committed one never get a newer QC. So a newer QC may safely open a lock.'
         : unexpectedOutcome('The locks have not protected pizza.'),
   },
 ];
@@ -196,7 +187,7 @@ export const isItFinalLesson: Lesson = {
       cluster: { protocol: 'hotstuff', seats: 4, profile: 'lecture' },
       caption: 'In chained HotStuff, a view has only one round of votes. We record all messages.',
       acts: [writeLunchAct('A', 'pizza')],
-      waits: 'all copies',
+      waits: 'the recording to end',
       until: (observed) => allHaveLunch(observed.all, 'pizza') && chain.isRecorded(observed),
     },
     chain.review({
@@ -213,13 +204,13 @@ export const isItFinalLesson: Lesson = {
         text: 'Who collects the votes?',
         answers: ['The block’s proposer.', 'The next leader.', 'Every replica for itself.'],
         right: 1,
-        why: 'The next leader needs the QC for its own block. So a change of the leader costs no further message.',
+        why: 'The next leader needs this QC anyway. So changing the leader costs no further message.',
       },
       adds: [1, 2],
       settles: true,
       show: afterBlock(1),
       result: ({ blocks }) =>
-        `The votes went to the next leader. ${blocks[1].from?.name} sent a PROPOSAL whose block contains their QC. That links the blocks, and pizza is now prepared.`,
+        `The votes went to the next leader. ${blocks[1].from?.name} sent a PROPOSAL whose block contains their QC. So pizza is now prepared.`,
     }),
     chain.review({
       title: 'Two QCs',
@@ -228,7 +219,7 @@ export const isItFinalLesson: Lesson = {
         text: 'What do they mean for pizza?',
         answers: ['They lock it.', 'They commit it.', 'Nothing: it is another block.'],
         right: 0,
-        why: 'A vote for a block is also a vote for its ancestors. A replica may be the only one with this lock, so it cannot commit yet.',
+        why: 'A vote for a block also counts for its ancestors.',
       },
       adds: [3, 4],
       settles: true,
@@ -242,10 +233,9 @@ export const isItFinalLesson: Lesson = {
       recap: 'The chain of HotStuff',
       show: afterBlock(3),
       result: ({ blocks }) =>
-        `${blocks[3].from?.name} sent a PROPOSAL with a third QC: a quorum is locked. Views ${blocks[0].term} to ${blocks[2].term} all have a QC, without a gap, so pizza is now committed.`,
+        `${blocks[3].from?.name} sent a PROPOSAL with a third QC. A gap is a skipped view, which a conflicting block might have won. Views ${blocks[0].term} to ${blocks[2].term} have none, so pizza is now committed.`,
     }),
     ...lockSteps,
   ],
-  verdict:
-    'One round of votes serves three blocks. Its QC prepares one, locks its parent, and commits its grandparent, if their views have no gap.',
+  verdict: 'One QC prepares a block, two lock it, and three commit it, if their views have no gap.',
 };

@@ -10,7 +10,11 @@ import {
   type Lesson,
   type ObservedCluster,
 } from '../../lesson.ts';
-import { equivocationPicture, firstProposalsOf } from '../../scenes/equivocation.ts';
+import {
+  equivocationPicture,
+  firstProposalsOf,
+  votesForProposals,
+} from '../../scenes/equivocation.ts';
 import { textCell, valueCell, type StepPicture } from '../../scenes/step-picture.ts';
 
 const write = asSimultaneousAct(writeLunchAct('A', 'pizza'));
@@ -44,7 +48,7 @@ export const oneLiarLesson: Lesson = {
   assumes: ['one-list'],
   notes: {
     belief: 'Five replicas tolerate two bad ones.',
-    talk: 'Who runs the replicas of your systems? Could one of them lie? PBFT helps here because a command counts only with the signature of its client, which no replica can forge. Two proposals for one slot cannot both get a quorum, so PBFT is safe even if nobody is convicted.',
+    talk: 'Who runs the replicas of your systems? Could one of them lie? PBFT helps here because a command counts only with the signature of its client, which no replica can forge. Two quorums of four need six honest votes, and there are only four. If no proposal gets a quorum, the replicas replace the leader.',
   },
   commands: [forgedCommand],
   steps: [
@@ -57,7 +61,7 @@ export const oneLiarLesson: Lesson = {
         text: 'How many liars does Raft tolerate?',
         answers: ['None.', 'One.', 'Two.'],
         right: 0,
-        why: 'Raft assumes that every message is true. A follower believes its leader, and never asks the other followers what they got.',
+        why: 'Raft assumes that every message is true. Followers never compare what they got.',
       },
       caption: 'Only {L} may lie. The other four follow all rules.',
       acts: [roleAct('L', 'Lie to {B}', { lie: raftLie.equivocate, to: 'B' }), write],
@@ -78,7 +82,7 @@ export const oneLiarLesson: Lesson = {
         'Now they run PBFT. Each command needs its client’s signature, which nobody else can make.',
       acts: [roleAct('L', 'Lie to {B}', { lie: pbftLie.forgeRequest, to: 'B' }), write],
       show: lieAndLunches,
-      waits: 'all copies',
+      waits: 'each replica to show its lunch',
       until: haveAllCommitted,
       result: ({ B }) =>
         allHaveLunch([B], 'pizza')
@@ -89,23 +93,26 @@ export const oneLiarLesson: Lesson = {
       title: 'Two proposals',
       // With this profile, the liar waits long enough for the second command of a slow phone.
       cluster: { protocol: 'pbft', seats: 5, profile: 'lecture' },
-      caption: 'A slot is a place in the log. {L} signs each proposal for it.',
+      caption: 'A slot is a place in the log. Signing two proposals for it convicts {L}.',
       acts: [
         roleAct('L', 'Send conflicting proposals', { lie: pbftLie.equivocate, to: ['C', 'D'] }),
         write,
         asSimultaneousAct(writeLunchAct('D', 'soup')),
       ],
-      show: equivocationPicture,
+      show: (observed) => ({
+        ...equivocationPicture(observed),
+        panels: [votesForProposals(observed)],
+      }),
       waits: 'the others to compare proposals',
       until: ({ L, all, convicted }) =>
         convicted.includes(L) && all.every((one) => one === L || one.firstEntry !== ''),
-      recap: 'PBFT compares',
+      recap: 'PBFT counts',
       result: (observed) =>
         firstProposalsOf(observed).length === 2
-          ? '{L} proposed pizza to some replicas, and soup to the others. This is equivocation. The replicas compared the proposals, and the two signatures prove that {L} lied.'
+          ? '{L} proposed pizza to some, and soup to others: this is equivocation. A commit needs 4 votes, a quorum. Honest replicas vote only once, so pizza and soup cannot both get 4.'
           : unexpectedOutcome('The others do not report two different proposals.'),
     },
   ],
   verdict:
-    'A lie is a Byzantine fault. In Raft, one liar can give false data to honest replicas. PBFT’s replicas check signatures, and compare what they receive.',
+    'One Byzantine replica, a liar, breaks Raft. Under one PBFT leader, conflicting proposals never both get a quorum. So PBFT is safe even without convicting the liar.',
 };

@@ -42,8 +42,8 @@ import {
 function findFirstView(observed: ObservedCluster) {
   const slot = findSlotRun(observed, 0);
   if (!slot) return null;
-  const phases = [{ name: 'PRE-PREPARE', messages: slot.proposals }, ...votingPhases(slot)];
-  return { ...slot, phases, observed };
+  // The COMMITs alone show who is stuck.
+  return { ...slot, phases: votingPhases(slot).slice(1), observed };
 }
 const firstView = walkThrough(findFirstView);
 
@@ -134,7 +134,7 @@ const commitPhaseSteps: readonly LessonStep[] = [
       situation: { will: { C: 'execute pizza, crash' } },
       answers: ['Any command.', 'Only pizza.', 'Nothing, until {C} is back.'],
       right: 0,
-      why: 'The new primary hears from three replicas, and none of them has prepared pizza. A quorum of COMMIT votes would prove that one of them has.',
+      why: 'The new primary hears from three replicas, and none of them has prepared pizza.',
     },
     caption: 'This PBFT lacks the commit phase: a prepared command counts as committed.',
     acts: [roleAct('C', 'Prepare pizza, crash, and let {A} write soup', { play: [0, 1_200] })],
@@ -211,7 +211,7 @@ export const onlyOneSawItLesson: Lesson = {
     },
     firstView.review({
       title: 'Stuck',
-      adds: [2],
+      adds: [0],
       show: (run) => ({
         carries: slotFields(run),
         roleOf: rolesWith(run.observed.L, 'primary', 'backup'),
@@ -221,7 +221,7 @@ export const onlyOneSawItLesson: Lesson = {
         [L, A, B].some(({ committed }) => committed > 0) ||
         [A, B, C].map((one) => votesAt(commits, one)).join() !== '2,2,3'
           ? unexpectedOutcome('{C} is not the only replica with three COMMITs.')
-          : '{L} cannot receive, and {C} cannot send. Only {C} counted 3 COMMITs for slot 1, and committed pizza. {A} and {B} counted 2 COMMITs: they are prepared, and wait.',
+          : '{L} cannot receive, and {C} cannot send. So only {C} counted 3 COMMITs, and committed pizza in slot 1. {A} and {B} are only prepared.',
     }),
     {
       title: 'Crash',
@@ -236,7 +236,7 @@ export const onlyOneSawItLesson: Lesson = {
         ],
         situation: { will: {} },
         right: 2,
-        why: 'They have committed nothing. But {C} committed only after a quorum had prepared, and any 2f + 1 VIEW-CHANGEs include an honest member of it.',
+        why: '{C} committed only after a quorum prepared. Every quorum includes an honest one of them.',
       },
       caption: 'A backup whose command waits too long gives up on the primary.',
       acts: [roleAct('C', 'Crash', crashAction)],
@@ -276,7 +276,7 @@ export const onlyOneSawItLesson: Lesson = {
         ],
       }),
       result: ({ viewChanges, primary }) =>
-        `${namesOfReplicas(sendersOf(viewChanges))} sent VIEW-CHANGE. Each proves what it has prepared since the last checkpoint, an agreed state. Primaries follow a fixed order, without an election: ${primary.name} is next.`,
+        `${namesOfReplicas(sendersOf(viewChanges))} sent VIEW-CHANGE. Each proves what it has prepared since the last checkpoint, an agreed state. Primaries rotate without an election: ${primary.name} is next.`,
     }),
     viewChange.review({
       title: 'New view',
@@ -285,7 +285,7 @@ export const onlyOneSawItLesson: Lesson = {
         text: 'What does it propose for slot 1?',
         answers: ['A command of its own choice.', 'Pizza, as before.', 'Nothing at all.'],
         right: 1,
-        why: 'A prepared command may be committed somewhere. A proof has three signed votes, so nobody can invent one. Only a slot without any proof stays empty.',
+        why: 'A prepared command may be committed somewhere. Nobody can forge its proof: three signed votes.',
       },
       adds: [1],
       settles: true,
@@ -300,7 +300,7 @@ export const onlyOneSawItLesson: Lesson = {
         rows: [proofsRow(run.viewChanges, run.newView), slotRow(run, 'proposals')],
       }),
       result: ({ primary }) =>
-        `${primary.name} sent NEW-VIEW with pizza. One proof is enough. If proofs conflict, the highest view wins. NEW-VIEW contains the VIEW-CHANGEs, so backups can check this.`,
+        `${primary.name} sent NEW-VIEW with pizza. One proof is enough, and the highest view wins. Backups check this against the enclosed VIEW-CHANGEs.`,
     }),
     viewChange.review({
       title: 'Agree',

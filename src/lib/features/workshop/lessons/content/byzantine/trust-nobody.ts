@@ -90,7 +90,7 @@ export const trustNobodyLesson: Lesson = {
       caption:
         'PBFT tolerates one liar among four replicas. A view is a period with one leader, the primary. {L} leads view 0.',
       acts: [writeLunchAct('L', 'pizza')],
-      waits: 'all copies',
+      waits: 'the recording to end',
       until: (observed) =>
         allHaveLunch(observed.all, 'pizza') &&
         observed.isAnswered &&
@@ -131,7 +131,7 @@ export const trustNobodyLesson: Lesson = {
         text: 'Whom does a backup answer?',
         answers: ['Only the primary.', 'All other replicas.', 'The client that asked.'],
         right: 1,
-        why: 'The backups can find a lie only if they compare their proposals. Nobody waits for all four votes, because a liar could stay silent.',
+        why: 'Backups must compare their proposals. Nobody waits for all four votes, because a liar could stay silent.',
       },
       adds: [2],
       settles: true,
@@ -141,18 +141,19 @@ export const trustNobodyLesson: Lesson = {
         rows: [votesRow(run, 'prepares'), slotRow(run, 'prepares')],
       }),
       result: ({ prepares }) =>
-        `${namesOfReplicas(sendersOf(prepares))} sent PREPARE to all. A replica is prepared when the primary and two backups agree: 3 votes. Its own vote counts, and so does PRE-PREPARE.`,
+        `${namesOfReplicas(sendersOf(prepares))} sent PREPARE to all. With 3 equal votes, a replica is prepared. Its own vote counts, and so does PRE-PREPARE.`,
     }),
     normalCase.explain({
       title: 'Why three?',
       show: (run) => [quorumOverlap(run), quorumSizes],
       result: () =>
-        'Three voters are a quorum. Any two quorums share two replicas. At least one is honest, and votes for only one proposal. So conflicting proposals cannot both get a quorum.',
+        'Three voters are a quorum. Any two quorums share two replicas. At least one is honest, and votes once in each view. So in one view, conflicting proposals cannot both get a quorum.',
     }),
     normalCase.review({
       title: 'Phase 3',
       ask: {
-        given: 'A replica is prepared. It does not know whether the others are prepared too.',
+        given:
+          'A replica is prepared in this view. It does not know whether the others are prepared too.',
         text: 'What does a prepared replica do?',
         answers: [
           'It votes again.',
@@ -160,7 +161,7 @@ export const trustNobodyLesson: Lesson = {
           'It asks the primary for permission.',
         ],
         right: 0,
-        why: 'A new primary might never hear from one prepared replica. But three COMMITs show that a quorum is prepared. A new primary must ask a quorum, so it hears of pizza.',
+        why: 'Without COMMIT, a later primary could miss the only prepared replica, and replace pizza. It cannot miss a whole prepared quorum.',
       },
       adds: [3],
       settles: true,
@@ -170,7 +171,7 @@ export const trustNobodyLesson: Lesson = {
         rows: [votesRow(run, 'commits'), slotRow(run, 'commits')],
       }),
       result: ({ commits }) =>
-        `${namesOfReplicas(sendersOf(commits))} sent COMMIT: “I am prepared.” With 3 COMMITs, including its own, a replica commits. Now pizza keeps its slot for ever.`,
+        `${namesOfReplicas(sendersOf(commits))} sent COMMIT: “I am prepared.” With 3 COMMITs, including its own, a replica commits.`,
     }),
     normalCase.review({
       title: 'Reply',

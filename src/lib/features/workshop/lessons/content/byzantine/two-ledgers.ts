@@ -17,6 +17,7 @@ import {
   markedCell,
   textCell,
   valueCell,
+  type SeatRow,
   type StepPicture,
 } from '../../scenes/step-picture.ts';
 import { liarCell, seatTable } from '../../scenes/tables.ts';
@@ -35,13 +36,17 @@ const votesFrom = (observed: ObservedCluster, sender: ReportedReplica) =>
   );
 
 function fork(observed: ObservedCluster): StepPicture {
-  const votes = [observed.L, observed.A].map((sender) => ({
-    label: `from ${sender.name}`,
-    cellOf: (one: ReportedReplica) => {
-      const vote = votesFrom(observed, sender).find(({ to }) => to === one);
-      return vote ? valueCell(vote.value) : null;
-    },
-  }));
+  const voteCell = (sender: ReportedReplica, receiver: ReportedReplica) => {
+    const vote = votesFrom(observed, sender).find(({ to }) => to === receiver);
+    return vote ? valueCell(vote.value) : null;
+  };
+  const votes: readonly SeatRow[] = [
+    ...[observed.L, observed.A].map((sender): SeatRow => ({
+      label: `from ${sender.name}`,
+      cellOf: (one) => voteCell(sender, one),
+    })),
+    { label: 'own vote', cellOf: (one) => voteCell(one, one) },
+  ];
   const slot = {
     label: 'slot 1',
     cellOf: (one: ReportedReplica) => {
@@ -50,7 +55,9 @@ function fork(observed: ObservedCluster): StepPicture {
     },
     isConflict: haveCommitted(observed) && observed.B.log[0] !== observed.C.log[0],
   };
-  return { panels: [seatTable('Votes', [...votes, slot], [textCell('committed', 'done')])] };
+  return {
+    panels: [seatTable('Votes: 3 needed', [...votes, slot], [textCell('committed', 'done')])],
+  };
 }
 
 function signedVotes(observed: ObservedCluster): StepPicture {
@@ -83,7 +90,7 @@ export const twoLedgersLesson: Lesson = {
       cluster: { protocol: 'pbft', seats: 4, profile: 'lecture' },
       ask: {
         given:
-          'Four PBFT replicas tolerate one liar. {L} and {A} will lie together. {B} will cut off {C}.',
+          'Four PBFT replicas tolerate one liar. Their quorum is three votes. {L} and {A} will lie together. {B} will cut off {C}.',
         text: 'What is the worst that can happen?',
         answers: [
           'The cluster stops for ever.',
@@ -94,7 +101,7 @@ export const twoLedgersLesson: Lesson = {
         why: 'Two liars and one honest replica are a quorum. The liars form one with {B}, and another with {C}.',
         situation: { will: { L: 'lie with {A}', A: 'lie with {L}', B: 'cut off {C}' } },
       },
-      caption: 'A slot needs three votes.',
+      caption: 'Three equal votes commit a slot.',
       acts: [
         roleAct(
           'L',
@@ -114,7 +121,7 @@ export const twoLedgersLesson: Lesson = {
         asSimultaneousAct(writeLunchAct('C', 'soup')),
       ],
       show: fork,
-      waits: 'both to execute slot 1',
+      waits: '{B} and {C} to commit',
       until: haveCommitted,
       settles: true,
       recap: 'The fork',

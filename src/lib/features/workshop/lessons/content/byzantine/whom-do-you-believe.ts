@@ -130,7 +130,7 @@ export const whomDoYouBelieveLesson: Lesson = {
           'They wait, and cannot decide.',
         ],
         right: 0,
-        why: 'A lieutenant can show a signed order to the other, and cannot invent one. So both end with the same two orders.',
+        why: 'A lieutenant can show a signed order to the other, and cannot invent one.',
         situation: {
           remarks: { L: 'commander', all: 'lieutenant' },
           will: { L: 'sign two orders' },

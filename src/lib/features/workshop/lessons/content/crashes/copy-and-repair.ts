@@ -105,11 +105,15 @@ function findRepair({ L, leader, transmissions }: ObservedCluster) {
 }
 const repair = walkThrough(findRepair);
 
+/** Soup never leaves the log of L. So a later leader has it only because its client has asked again. */
+const entryLabelOf = (value: string): string =>
+  value === 'soup' ? 'client’s retry' : value || 'no-op';
+
 const appendFields = ({ term, index, earlierTerm, values }: Transmission) => [
   textCell(`term ${term}`),
   textCell(`prevLogIndex ${index}`),
   textCell(`prevLogTerm ${earlierTerm}`),
-  ...values.map((value, i) => textCell(`entry ${index + 1 + i}: ${value || 'no-op'}`)),
+  ...values.map((value, i) => textCell(`entry ${index + 1 + i}: ${entryLabelOf(value)}`)),
   ...(values.length === 0 ? [textCell('no entries')] : []),
 ];
 
@@ -207,7 +211,7 @@ const logCheckSteps: readonly LessonStep[] = [
       situation: { will: { L: 'commit pizza, crash', D: 'ask for votes' } },
       answers: ['The voters copy it to {D}.', 'It is overwritten.', 'It stays safe.'],
       right: 1,
-      why: 'Entries only go from the leader to its followers. So a leader must have every committed entry when it is elected.',
+      why: 'Entries go only from leader to follower. So a new leader needs every committed entry.',
     },
     caption: 'This Raft lacks one rule: voters do not check the candidate’s log.',
     acts: [
@@ -262,7 +266,7 @@ export const copyAndRepairLesson: Lesson = {
       caption:
         'To commit an entry means to make it final. Only then may a replica execute it. We record Raft’s messages.',
       acts: [writeLunchAct('L', 'pizza')],
-      waits: 'all copies',
+      waits: 'the recording to end',
       until: (observed) => allHaveLunch(observed.all, 'pizza') && replication.isRecorded(observed),
     },
     replication.review({
@@ -280,15 +284,15 @@ export const copyAndRepairLesson: Lesson = {
       title: 'Count',
       ask: {
         given:
-          'Each follower stores the entry on its disk, and responds. Once the leader commits an entry, nobody may change it.',
-        text: 'When may the leader commit?',
+          'This entry is from the leader’s own term. Each follower stores it on its disk, and responds.',
+        text: 'When may the leader commit it?',
         answers: [
           'When three logs have it.',
           'When all five logs have it.',
           'At the first response.',
         ],
         right: 0,
-        why: 'Every later leader needs votes from a majority too. So at least one of its voters has the entry.',
+        why: 'Every later leader has a voter with this entry. Counting copies works only for entries of the leader’s own term.',
       },
       adds: [2, 3],
       carrier: 2,
@@ -304,7 +308,7 @@ export const copyAndRepairLesson: Lesson = {
         ],
       }),
       result: ({ copies }) =>
-        `{L} counted ${copies.count} copies, with its own: a majority. Without waiting for more, it committed pizza and replied. The followers do not know that yet.`,
+        `{L} counted ${copies.count} copies, with its own: a majority. So it committed pizza at once, and replied.`,
     }),
     replication.review({
       title: 'Tell',
@@ -341,7 +345,7 @@ export const copyAndRepairLesson: Lesson = {
       until: (observed) => hasNewLeader(observed) && haveHadLeaders(observed, 2),
       result: ({ L }) =>
         countWordInLog(L, 'soup') > 0
-          ? '{L} is cut off, so it could not commit its soup. In that place, the others have a no-op from a later term.'
+          ? '{L} is cut off, and cannot commit soup. There the others have a no-op. A new leader adds one, because only an entry of its own term can commit older entries.'
           : unexpectedOutcome('Soup did not reach the log of {L}.'),
     },
     {
@@ -372,7 +376,7 @@ export const copyAndRepairLesson: Lesson = {
         text: 'What does the leader send?',
         answers: ['Its whole log.', 'A request for the soup of {L}.', 'Earlier entries.'],
         right: 2,
-        why: 'If two logs have an entry with the same index and term, they are equal up to there. A leader never takes entries from a follower.',
+        why: 'One matching entry proves that both logs are equal up to there.',
       },
       adds: [2, 3],
       carrier: 2,
@@ -383,7 +387,7 @@ export const copyAndRepairLesson: Lesson = {
         rows: [...logRows(indexes, retry), replacedRow],
       }),
       result: ({ leader, retry }) =>
-        `${leader.name} sent AppendEntries from further back. Entry ${retry.index} matched, so the logs agree up to there. {L} replaced soup with the leader’s entries.`,
+        `${leader.name} sent AppendEntries from further back. Entry ${retry.index} matched, so {L} replaced soup. Only its client can send soup again.`,
     }),
     ...logCheckSteps,
   ],

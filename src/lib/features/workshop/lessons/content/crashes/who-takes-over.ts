@@ -13,7 +13,9 @@ import {
 import { tallyPanel } from '../../scenes/charts.ts';
 import type { MessagePhase } from '../../scenes/flow.ts';
 import { markedCell, textCell, type SeatRow, type StepPicture } from '../../scenes/step-picture.ts';
+import { seatTable } from '../../scenes/tables.ts';
 import {
+  inArrivalOrder,
   messagesWith,
   sendersOf,
   stateAfter,
@@ -137,6 +139,28 @@ const votesRow = (label: string, seats: number, { candidates, votesFor }: Voting
     candidates.includes(one) ? votesFor(one) : null,
   );
 
+/** The candidates in the order in which they asked each replica, with its answers. A candidate asks itself first. */
+function requestRows({ candidates, requests, responses, voteOf }: Voting): readonly SeatRow[] {
+  const askersOf = (to: ReportedReplica) => [
+    ...candidates.filter((one) => one === to),
+    ...sendersOf(inArrivalOrder(messagesWith(requests, { to }))),
+  ];
+  return ['first', 'second', 'third', 'fourth'].slice(0, candidates.length).map((order, place) => ({
+    label: `asked ${order}`,
+    cellOf(one) {
+      const asker = askersOf(one)[place];
+      if (!asker) return null;
+      if (voteOf(one) === asker)
+        return {
+          ...textCell(asker.name, 'done'),
+          note: asker === one ? 'own vote' : 'gets the vote',
+        };
+      const [refusal] = messagesWith(responses, { from: one, to: asker, isRefusal: true });
+      return { ...textCell(asker.name), note: refusal ? 'is refused' : 'no answer' };
+    },
+  }));
+}
+
 /** Says why an election gave no leader. */
 function failureOf({ term, candidates, votesFor }: Voting, seats: number): string {
   if (candidates.some((one) => votesFor(one) >= majority(seats)))
@@ -204,7 +228,7 @@ export const whoTakesOverLesson: Lesson = {
     belief: 'There is a second in command, and the old leader gets its place back.',
     talk: 'Why does each timer have a random length? Why can a term never have two leaders?',
     caveat:
-      'The diagram leaves out the pre-vote, in which a replica first asks whether it could win: Ongaro’s dissertation adds that to the paper. It takes a second here, so another timer can run out without making a candidate. Of several failed elections, only the first is drawn.',
+      'The diagram leaves out the pre-vote, in which a replica first asks whether it could win: Ongaro’s dissertation adds that to the paper. It takes a second here, so another timer can run out without making a candidate. Of several failed elections, only the first is drawn. RequestVote also says where the candidate’s log ends: “Follow one write” shows why.',
   },
   steps: [
     {
@@ -237,17 +261,13 @@ export const whoTakesOverLesson: Lesson = {
         rows: [termRow(heartbeats)],
       }),
       result: () =>
-        '{L} sent a heartbeat every second. Each one reset the followers’ timers, whose lengths are chosen randomly. After the crash, nothing came, so a timer ran out.',
+        '{L} sent a heartbeat every second. Each one reset the followers’ timers. After the crash, nothing came, so a timer ran out.',
     }),
     election.review({
       title: 'Ask',
       adds: [2, 3, 4],
       show: (run) => ({
-        carries: [
-          textCell(`term ${run.term}`),
-          textCell(`lastLogIndex ${run.request.index}`),
-          textCell(`lastLogTerm ${run.request.earlierTerm}`),
-        ],
+        carries: [textCell(`term ${run.term}`)],
         roleOf: (one) => roleInElection(run, one),
         rows: run.failed
           ? [votesRow(`term ${run.failed.term}’s votes`, run.seats, run.failed)]
@@ -256,14 +276,14 @@ export const whoTakesOverLesson: Lesson = {
       result({ term, candidates, failed, seats }) {
         const asked = `${namesOfReplicas(candidates)} sent RequestVote for term ${term}`;
         return failed
-          ? `After a timeout, a follower becomes a candidate, and votes for itself. ${failureOf(failed, seats)} Later, ${asked}.`
-          : `After a timeout, a follower becomes a candidate: it begins a new term, and votes for itself. So ${asked}.`;
+          ? `After a timeout, a follower becomes a candidate. ${failureOf(failed, seats)} Randomized timers make ties rare. Later, ${asked}.`
+          : `After a timeout, a follower becomes a candidate: it begins a new term, and votes for itself. ${asked}. Timers are randomized, because candidates that start together can tie.`;
       },
     }),
-    election.review({
+    election.explain({
       title: 'Votes',
       ask: {
-        given: 'RequestVote says where the candidate’s log ends. All logs are equal here.',
+        given: 'Several candidates may ask in one term. All their logs are equal here.',
         text: 'Who gets a follower’s vote?',
         answers: [
           'Every candidate that asks.',
@@ -273,22 +293,13 @@ export const whoTakesOverLesson: Lesson = {
         right: 1,
         why: 'Any two majorities share a replica, so two candidates cannot both win.',
       },
-      adds: [5],
       settles: true,
-      show: (run) => ({
-        carries: [textCell(`term ${run.term}`), textCell('voteGranted: yes or no')],
-        roleOf: (one) => (one === run.leader ? 'leader' : roleInElection(run, one)),
-        rows: [
-          {
-            label: 'voted for',
-            cellOf(one) {
-              const vote = run.voteOf(one);
-              return vote ? textCell(vote.name) : null;
-            },
-          },
+      show: (run) => [
+        seatTable(`RequestVote in term ${run.term}`, [
+          ...requestRows(run),
           votesRow('votes', run.seats, run),
-        ],
-      }),
+        ]),
+      ],
       result: ({ leader, votesFor, seats }) =>
         votesFor(leader) >= majority(seats)
           ? `A replica votes once in each term. ${leader.name} counted ${votesFor(leader)} votes. That is a majority, more than half, and makes it the leader.`

@@ -200,7 +200,7 @@ export const threeCustomersLesson: Lesson = {
       caption: 'Replicas pass on what they have, whenever they can.',
       acts: [roleAct('B', 'Heal the links', healAction)],
       show: chatBeforeAndNow,
-      waits: 'all copies',
+      waits: 'each replica to show its data',
       until: ({ all }) => all.every(hasChat),
       result: () => '{B} was cut off. Now every copy has “hello” and “hi”.',
     },

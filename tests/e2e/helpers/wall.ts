@@ -84,6 +84,10 @@ function measure(pxMin: number): { faults: string[]; text: string } {
   return { faults, text: texts.join(' ') };
 }
 
+/** The texts on `page` that are too small, are cut off or cover other text. */
+export const illegibleTextsOn = async (page: Page): Promise<string[]> =>
+  (await page.evaluate(measure, textPxMin)).faults;
+
 /** What the last row could not read or understand on `page` now. */
 async function wallFaults(page: Page, unsaid: readonly RegExp[]): Promise<string[]> {
   const { faults, text } = await page.evaluate(measure, textPxMin);

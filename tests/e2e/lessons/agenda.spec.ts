@@ -121,7 +121,7 @@ test('a wall shows each kind of own item', async ({ page: wall }) => {
   await pressInSlideMenu(wall, 'Close the vote');
   await pressNext(wall, 'Go on');
   await expect(now(wall)).toContainText('The right answer is B: Drei {A}');
-  await expect(main(wall)).not.toContainText('Hälfte');
+  await expect(now(wall)).toContainText('Mehr als die Hälfte.');
   await expect(main(wall)).toContainText('Scores:');
   await expectReadableWall(wall);
 

@@ -138,7 +138,7 @@ async function crash(wall: Page, ben: Page): Promise<void> {
   await says(wall, /2 of 4/);
   await says(ben, why);
   await says(ben, /Reported by .*A bot did it for one person\./s);
-  await expect(wall.getByText(why)).toHaveCount(0);
+  await says(wall, why);
   await expect(wall.getByRole('contentinfo').getByRole('button')).toHaveText([
     'Menu',
     /^Invite to/,

@@ -18,7 +18,7 @@ import { sceneMismatches, resultWithSceneOf, type ResultWithScene } from './scen
 import { misplacedTerms } from './field-terms.ts';
 import { questionPictureFaults } from './question-pictures.ts';
 import { endedRunOf, playLesson } from './play-lesson.ts';
-import { wallSlidesOf, wallWordsMax, wordySlides } from './wall-slides.ts';
+import { wallSlidesOf, wordySlides } from './wall-slides.ts';
 import { nonEmpty } from '../../../setup/present.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
 
@@ -63,7 +63,7 @@ describe.each(lessons)('$title', (lesson) => {
     },
   );
 
-  test(`has at most ${wallWordsMax} words on each slide of a wall, and introduces its terms there`, async () => {
+  test('has few words on each slide of a wall, and introduces its terms there', async () => {
     const slides = nonEmpty(wallSlidesOf(lesson, await endedRunOf(lesson)));
     expect(wordySlides(slides).join('\n')).toBe('');
     expect(misplacedTerms(lesson, slides)).toEqual([]);

@@ -115,9 +115,10 @@ describe('a wall', () => {
     expect(wallTextOf(lesson, present(sent.run))).toContain('Two run Three run');
   });
 
-  const twenty = 'word '.repeat(20);
+  const ten = 'word '.repeat(10);
+  const twenty = ten + ten;
   test.each<SlideItem>([
-    { type: 'question', title: 'Week 3', text: twenty, answers: ['a', 'b'], right: 1, why: twenty },
+    { type: 'question', title: 'Week 3', text: twenty, answers: ['a', 'b'], right: 1, why: ten },
     { type: 'sentence', title: 'Week 3', text: twenty },
     { type: 'groups', title: 'Raft in groups', protocol: 'raft', instruction: twenty },
     { type: 'alone', title: 'Figure 8', route: 'scenarios/raft/figure-8-by-hand' },

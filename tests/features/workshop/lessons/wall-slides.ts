@@ -20,10 +20,13 @@ import WallSlide from './WallSlide.svelte';
 
 /** Besides names, answers and the picture. */
 export const wallWordsMax = 40;
+/** On a slide that reveals an answer, and so has the question, the result and the reason. */
+const wordsWithReasonMax = 50;
 
 export interface CountedSlide extends VisibleWords {
   /** Such as `step 2, result`. */
   readonly name: string;
+  readonly hasReason: boolean;
 }
 
 export const someScores: TopScores = [{ id: r(0), name: uncountedName, sum: 3 }];
@@ -87,6 +90,7 @@ export function wallSlidesOf(lesson: Lesson, ended: LessonRun): readonly Counted
       );
       return {
         name: phase === 'verdict' ? phase : `step ${step + 1}, ${phase}`,
+        hasReason: Boolean(view.poll?.why),
         ...wordsOnWall({ ...withMentionsResolved(view, () => uncountedName), own: null }),
       };
     }),
@@ -97,4 +101,8 @@ const describeSlide = ({ name, words, pictureWords }: CountedSlide): string =>
   `${name}: ${words.length} words, and ${pictureWords.length} in its picture: ${words.join(' ')}`;
 
 export const wordySlides = (slides: readonly CountedSlide[]): readonly string[] =>
-  slides.filter(({ words }) => words.length > wallWordsMax).map(describeSlide);
+  slides
+    .filter(
+      ({ words, hasReason }) => words.length > (hasReason ? wordsWithReasonMax : wallWordsMax),
+    )
+    .map(describeSlide);

@@ -126,7 +126,7 @@ export type LessonQuestion = {
   /** The premise of the question: what is going to happen. */
   readonly given: string;
   readonly text: string;
-  /** Explains why the tempting answer is wrong. It appears on phones, in notes and in the handout, but not on a wall. */
+  /** The reason for the right answer. Every screen, also a wall, shows it with the result that settles the question. */
   readonly why: string;
   /** Overrides the question's picture, if the step's acts say less than `given`, or would reveal the answer. */
   readonly situation?: QuestionSituation;

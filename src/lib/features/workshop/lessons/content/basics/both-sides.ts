@@ -87,7 +87,7 @@ export const bothSidesLesson: Lesson = {
           'Each side keeps its own.',
         ],
         right: 0,
-        why: 'Nobody ever refused pizza. Its client kept asking, so pizza was committed after soup. If the client had given up, soup would have stayed.',
+        why: 'Nobody ever refused pizza, and its client kept asking. If the client had given up, soup would have stayed.',
         situation: {
           apart: ['B', 'C', 'D'],
           will: { L: 'write pizza first', B: 'write soup later' },
@@ -138,7 +138,7 @@ export const bothSidesLesson: Lesson = {
       title: 'Heal',
       acts: [asSimultaneousAct(roleAct(['L', 'A'], 'Heal the links', healAction))],
       show: splitAndHealed,
-      waits: 'all copies',
+      waits: 'each replica to show its lunch',
       until: (observed) =>
         isQuiescent(observed) && allHaveLunch(observed.all, majorityLunch(observed)),
       settles: true,

@@ -95,7 +95,7 @@ export const keepThemFromDecidingLesson: Lesson = {
           'It waits as long as the delay lasts.',
         ],
         right: 2,
-        why: 'Every vote arrives after its candidate has given up. That costs liveness: nothing is decided. It does not cost safety: nothing is wrong.',
+        why: 'Every vote arrives too late. That costs liveness: nothing is decided. It does not cost safety: nothing is wrong.',
         situation: { will: { all: 'be slow' } },
       },
       caption: 'You are the bad network.',

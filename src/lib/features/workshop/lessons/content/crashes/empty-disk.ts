@@ -79,7 +79,7 @@ export const emptyDiskLesson: Lesson = {
           '{A} copies from {B}; then they commit soup.',
         ],
         right: 0,
-        why: '{A} has forgotten that it accepted pizza. If it voted now, the two would put soup in the place of pizza. So it first needs answers from two others, and one of them must be the primary.',
+        why: 'If {A} voted now, soup could replace pizza. {A} must first hear from the primary.',
         situation: { will: { A: 'restart', B: 'reach {A}, and write' } },
       },
       caption: 'After a restart, a replica asks the others what it has forgotten.',

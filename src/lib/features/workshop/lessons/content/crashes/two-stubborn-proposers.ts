@@ -101,7 +101,7 @@ export const twoStubbornProposersLesson: Lesson = {
           'The acceptors, by a vote of their own.',
         ],
         right: 1,
-        why: 'There is always a higher number, and acceptors must promise it. Only a pause of one proposer gives the other time for both phases.',
+        why: 'There is always a higher ballot. Only a pause of one proposer gives the other time for both phases.',
         situation: { remarks: { L: 'proposer', A: 'proposer' } },
       },
       caption: 'Now a proposer that loses its ballot pauses for a random time.',

@@ -98,6 +98,7 @@ export const whatALeaderSavesLesson: Lesson = {
   notes: {
     belief: 'Each decision needs both phases of Paxos.',
     talk: 'A new leader hears of values that the old one left unfinished. What must it propose for their slots? And for an empty slot between them?',
+    caveat: 'Our count of messages leaves out heartbeats, and passing a write to the leader.',
   },
   steps: [
     {
@@ -131,7 +132,7 @@ export const whatALeaderSavesLesson: Lesson = {
         text: 'How many more first phases does that take?',
         answers: ['None at all.', 'One for all ten.', 'Ten, one each.'],
         right: 0,
-        why: 'In Multi-Paxos, one promise holds for all slots, also for future ones. In Raft, the election does the same job. Our count of messages leaves out heartbeats, and passing a write to the leader.',
+        why: 'In Multi-Paxos, one promise holds for all slots, also for future ones. In Raft, the election does the same job.',
       },
       ...tenWrites,
       show: workWithLeader,

@@ -83,6 +83,7 @@ export const whoseLogLesson: Lesson = {
   notes: {
     belief: 'The next primary brings its own log, or takes the longest one.',
     talk: 'Why is at least one of any three logs labelled with the view that committed soup? What if a replica took a new label before it had the log?',
+    caveat: 'The clients of pizza and cake send them again.',
   },
   steps: [
     {
@@ -132,7 +133,7 @@ export const whoseLogLesson: Lesson = {
           'Always the one that it has.',
         ],
         right: 1,
-        why: 'A long log from an old view can lack what a later view has committed. And the new primary itself may have missed operations. The clients of pizza and cake send them again.',
+        why: 'A long log from an old view can lack what a later view has committed.',
         situation: { will: { L: 'return', D: 'return' } },
       },
       caption: 'A new primary collects the logs of a majority.',

@@ -96,7 +96,7 @@ export const whoseValueWinsLesson: Lesson = {
           'Nothing, until {L} is back.',
         ],
         right: 0,
-        why: '{B} reports tea, and tea may be chosen already, although no replica knows that. A proposer takes the value of the highest ballot that it is told of, however few hold it.',
+        why: 'Tea may be chosen already. So a proposer takes the reported value with the highest ballot, however few hold it.',
         situation: { will: { L: 'crash', A: 'reach {B}', B: 'promise' } },
       },
       acts: [

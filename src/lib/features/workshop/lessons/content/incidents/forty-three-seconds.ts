@@ -68,7 +68,7 @@ export const fortyThreeSecondsLesson: Lesson = {
           'Nothing: {L} never acknowledged pizza.',
         ],
         right: 1,
-        why: 'The election was correct. But no voter had pizza, so the new leader could not know of it. No rule can join such logs: people must decide which writes to keep.',
+        why: 'No voter had pizza, so the new leader could not know of it. People must now choose.',
         situation: { apart: ['A', 'B'], will: { L: 'write pizza' } },
       },
       caption: 'In this cluster, a leader answers before it copies a write.',

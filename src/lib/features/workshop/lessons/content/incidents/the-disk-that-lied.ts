@@ -90,7 +90,7 @@ export const theDiskThatLiedLesson: Lesson = {
           'Yes, and it never comes back.',
         ],
         right: 2,
-        why: 'Two majorities may share only one replica. If that one forgets, the second majority knows nothing of the first. Its leader then replaces the last copy.',
+        why: 'Two majorities may share only one replica. If that one forgets, the second majority knows nothing of the first.',
         situation: { will: { A: 'get a lying disk', L: 'write pizza' } },
       },
       acts: [

@@ -79,7 +79,7 @@ export const theSlowClockLesson: Lesson = {
           'Yes, whenever a message is late.',
         ],
         right: 1,
-        why: 'Each replica measures the lease on its own clock. A late message only makes the lease shorter, but a slow clock makes it too long. A read that asks a majority needs no clock.',
+        why: 'Each replica measures the lease on its own clock. A slow clock makes it too long.',
         situation: { will: { L: 'read during its lease' } },
       },
       caption: 'A write gives the leader a lease. A slow clock runs 100 times too slowly.',

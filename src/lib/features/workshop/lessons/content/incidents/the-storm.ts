@@ -168,7 +168,7 @@ export const theStormLesson: Lesson = {
           `About ${writers * attemptsMax}: one per attempt.`,
         ],
         right: 2,
-        why: 'A timeout ends only the waiting, not the work. And the leader cannot know that a new request means an old write. So the cluster gets the most work when it is slowest.',
+        why: 'A timeout ends only the waiting, not the work. And the leader cannot know that a new request means an old write.',
         situation: { hasPanels: false, will: { all: 'write, and retry' } },
       },
       caption: `After ${seconds(timeoutMs)} without an answer, each application makes a new request.`,

@@ -75,7 +75,7 @@ export const findItInThePaperLesson: Lesson = {
           '{A} refuses: its own log is the newer one.',
         ],
         right: 2,
-        why: 'In Raft, a new leader never fetches entries. The voters protect them: every majority has a voter with pizza.',
+        why: 'A new leader never fetches entries. But every majority has a voter with pizza.',
         situation: { will: { L: 'crash', B: 'ask for votes' } },
       },
       caption: '{A} must not win first.',

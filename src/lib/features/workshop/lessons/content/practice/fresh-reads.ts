@@ -96,7 +96,7 @@ export const freshReadsLesson: Lesson = {
           'Both of these reads.',
         ],
         right: 1,
-        why: 'A replica cannot know what it has missed. A majority always includes one replica that knows. A read that is never old is called linearizable.',
+        why: 'One replica cannot know what it has missed, but a majority does. A read that is never old is called linearizable.',
         situation: {
           apart: ['A', 'B', 'C', 'D'],
           will: { L: 'read the price', A: 'change the price' },

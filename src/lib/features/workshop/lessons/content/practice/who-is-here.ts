@@ -77,7 +77,7 @@ export const whoIsHereLesson: Lesson = {
         text: 'Whom does the watch of {B} then show?',
         answers: ['Nobody at all.', 'Only {B}.', 'Everybody but {A}.', 'Everybody.'],
         right: 3,
-        why: 'A watch tells the changes that its own replica commits. A replica that is cut off commits nothing, and that looks just like no change.',
+        why: 'A watch tells what its own replica commits. A replica that is cut off commits nothing, so nothing seems to change.',
       },
       acts: [
         asSimultaneousAct(roleAct('A', 'Fall asleep', { control: 'pause' })),

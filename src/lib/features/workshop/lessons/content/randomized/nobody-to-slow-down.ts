@@ -125,7 +125,7 @@ export const nobodyToSlowDownLesson: Lesson = {
           'When three batches are in.',
         ],
         right: 2,
-        why: 'They count batches, not seconds. If they disagree whether a batch came in time, they vote again, and a common coin ends the tie. A batch that arrives later changes nothing.',
+        why: 'They count batches, not seconds. If they disagree whether a batch came in time, a common coin ends the tie.',
       },
       acts: [slow('L'), asSimultaneousAct(writeLunchAct('B', 'soup'))],
       show: batchesAndTime,

@@ -79,7 +79,7 @@ export const oneCoinForAllLesson: Lesson = {
           'All four: nobody can look first.',
         ],
         right: 1,
-        why: 'If one share were enough, the liar could look first. If all four were needed, it could keep the coin closed for ever. With two, the liar needs an honest replica, but the honest ones do not need the liar.',
+        why: 'With one share, the liar could look first. With four, it could block the coin.',
         situation: { remarks: { all: 'one share' }, will: {} },
       },
       caption: 'A round ends with a coin. They decide soup only if the coin shows soup too.',
@@ -136,7 +136,7 @@ export const oneCoinForAllLesson: Lesson = {
           'They wait for ever for the coin.',
         ],
         right: 0,
-        why: 'A false share gives no valid signature, so a replica takes another one. And in each round, the true coin shows the helpful side one time in two.',
+        why: 'False shares are detected. In each round, the true coin helps one time in two.',
       },
       caption: 'Now replicas give their shares by themselves.',
       acts: [

@@ -98,7 +98,7 @@ export const tossForItLesson: Lesson = {
           'Perhaps nothing, but never both.',
         ],
         right: 2,
-        why: 'A coin only says what a replica wants next. A decision still needs a majority in one phase, and after it no other value can get one.',
+        why: 'A coin only says what a replica wants next. A decision needs a majority, and then no other value gets one.',
       },
       caption: 'A loaded coin always shows what its owner wanted at first.',
       acts: [

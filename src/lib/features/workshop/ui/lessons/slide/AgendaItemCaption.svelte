@@ -3,6 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { answerLetterAt } from '#features/workshop/lessons/votes/answer-letters.ts';
   import type { LessonView } from '../view.ts';
+  import WallReason from './WallReason.svelte';
 
   /** The caption of an agenda item without a cluster, shown below {@link AgendaItemBody}. */
   const { view, isWall }: { view: LessonView; isWall: boolean } = $props();
@@ -16,7 +17,11 @@
       {#if right}<Text value="The right answer is {answerLetterAt(poll.right ?? 0)}:" />
         <bdi dir="auto"><Text value={right} /></bdi>{:else}<Text value={caption} />{/if}
     </p>
-    {#if poll.why !== '' && !isWall}<p dir="auto"><Text value={poll.why} /></p>{/if}
+    {#if poll.why !== '' && isWall}
+      <WallReason><Text value={poll.why} /></WallReason>
+    {:else if poll.why !== ''}
+      <p dir="auto"><Text value={poll.why} /></p>
+    {/if}
   {:else if item?.type === 'groups'}
     <p class="say">
       <Explained text="To commit a command, a cluster needs enough of its replicas: a quorum." />

@@ -8,6 +8,7 @@
   import LetteredAnswer from './LetteredAnswer.svelte';
   import Predictions from './Predictions.svelte';
   import VoteNote from './VoteNote.svelte';
+  import WallReason from './WallReason.svelte';
 
   /** The bottom of a lesson's slide, in reach of the thumb. It shows the answer choices, or a sentence and a button. */
   interface Props {
@@ -18,7 +19,7 @@
     readonly room: {
       readonly presenterName: string;
       readonly isPresenter: boolean;
-      /** Whether this screen is a wall, which shows no explanations and no details. */
+      /** Whether this screen is a wall, which shows no details. */
       readonly isWall: boolean;
     } | null;
   }
@@ -137,6 +138,7 @@
     </p>
   {/if}
 </div>
+{#if poll?.why && isWall}<WallReason><Explained text={poll.why} /></WallReason>{/if}
 
 <style>
   .caption {
@@ -218,9 +220,10 @@
     min-height: 3.3em;
   }
 
-  /* Leave the space to the question's picture. */
-  .caption.pictured {
-    min-height: 0;
+  /* Leave the space to the picture. */
+  .caption.pictured,
+  .large:has(+ :global(.reason)) {
+    min-height: auto;
   }
 
   .pictured .answers > * {

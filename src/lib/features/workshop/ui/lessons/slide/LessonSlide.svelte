@@ -207,6 +207,10 @@
     flex: 1;
   }
 
+  .large.pictured .given {
+    font-size: 1.3em;
+  }
+
   .large .situation {
     --scene-type-min: 0.3em;
   }

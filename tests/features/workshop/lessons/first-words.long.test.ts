@@ -12,18 +12,22 @@ const explanations = {
   signature: 'A signature proves',
 };
 
+/** The short workshop does without PBFT's messages. */
+const unused: Readonly<Record<number, readonly string[]>> = { 45: ['view', 'digest', 'signature'] };
+
 test.each([...builtInAgendas])(
   'the lessons of the workshop of %i minutes explain a word where they first use it',
-  async (_, { items }) => {
+  async (minutes, { items }) => {
     const slides: string[] = [];
     for (const item of items.filter((one) => one.type === 'lesson')) {
       const lesson = present(lessonNamed(item.id));
       for (const { words, pictureWords } of wallSlidesOf(lesson, await endedRunOf(lesson)))
         slides.push([...words, ...pictureWords].join(' '));
     }
-    for (const [word, explanation] of nonEmpty(Object.entries(explanations)))
-      expect(slides.find((text) => new RegExp(`\\b${word}`, 'i').test(text))).toContain(
-        explanation,
-      );
+    for (const [word, explanation] of nonEmpty(Object.entries(explanations))) {
+      const first = slides.find((text) => new RegExp(`\\b${word}`, 'i').test(text));
+      if (unused[minutes]?.includes(word)) expect(first).toBeUndefined();
+      else expect(first).toContain(explanation);
+    }
   },
 );

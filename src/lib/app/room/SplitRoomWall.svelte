@@ -12,6 +12,7 @@
   import type { RoomActions, RoomView } from '#ui/screens/room/room-view.ts';
   import RoomSheets from '#ui/screens/room/RoomSheets.svelte';
   import JoinButton from '#ui/screens/lobby/JoinButton.svelte';
+  import type { PresenterStatus, StepCommand } from '#features/workshop/lessons/runner/commands.ts';
   import PresenterButtons from '#features/workshop/ui/lessons/room/PresenterButtons.svelte';
   import StepCommandButtons from '#features/workshop/ui/lessons/room/StepCommandButtons.svelte';
   import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
@@ -34,6 +35,11 @@
 </script>
 
 {#snippet orders(number: number)}<GroupMembers {number} {split} {actions} />{/snippet}
+
+{#snippet commands(status: PresenterStatus, wanted: StepCommand)}
+  {@const available = status.available.filter((type) => type === wanted)}
+  <StepCommandButtons {controls} status={{ ...status, available }} />
+{/snippet}
 
 {#snippet groupControls()}
   {#if header.facilitator && split.plan}
@@ -65,7 +71,7 @@
   {#snippet notes()}<RoomNotes {header} {actions} hasHeadline isWall />{/snippet}
   {#snippet foot()}
     <Menu label="Menu" icon="menu" opensUp>
-      {#if agendaStatus}{@render groupButtons()}{/if}
+      {#if agendaStatus}{@render commands(agendaStatus, 'skip')}{@render groupButtons()}{/if}
       <button type="button" aria-haspopup="dialog" onclick={() => (sheet = 'invite')}>
         <Icon name="qr" />Invite…
       </button>
@@ -83,7 +89,7 @@
     <div class="lead row">
       {#if isInExperiment}{@render groupControls()}{/if}
       {#if agendaStatus}
-        <StepCommandButtons {controls} status={agendaStatus} />
+        {@render commands(agendaStatus, 'tryAgain')}
         <PresenterButtons {controls} status={agendaStatus} />
       {/if}
     </div>

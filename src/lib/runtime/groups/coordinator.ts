@@ -211,8 +211,11 @@ export class GroupCoordinator implements CoordinatorHandle {
     for (const [sender, { status }] of this.#contacts) {
       if (!this.#attendees.has(sender) || status.split !== split.id) this.#contacts.delete(sender);
     }
+    const isNew = !this.#current;
     const editor = this.#current ?? this.#edit(initialGroupTable(split, this.#editor?.table));
     editor.follow(split);
+    // A later experiment has no gathering, so no request may change its groups.
+    if (isNew && split.experiment && !split.isGathering) editor.start(this.drawable);
     this.#applyRequests(editor);
     if (editor.table.isGathering && !split.isGathering) editor.start(this.drawable);
     const unplaced = this.#placeLatecomers(editor);

@@ -32,7 +32,7 @@ export function experimentResultOf(
 
 const hasEffect = ({ outcome }: Trial): boolean => outcome?.hasEffect ?? false;
 
-/** Chooses a group with the usual outcome, if it can. Then it prefers a small cluster with many people. */
+/** Chooses a group with the usual outcome, if it can. Then it prefers people to bots, and four seats, as the slides' reasons have. */
 function exampleAmong(trials: readonly Trial[], isEffectUsual: boolean): ToldLie | null {
   const lies = trials.flatMap((trial) =>
     trial.lie && isCredible(trial.lie, hasEffect(trial))
@@ -47,7 +47,7 @@ function exampleAmong(trials: readonly Trial[], isEffectUsual: boolean): ToldLie
     (a, b) =>
       Number(b.isUsual) - Number(a.isUsual) ||
       gapsIn(a.lie) - gapsIn(b.lie) ||
-      a.lie.seats.length - b.lie.seats.length,
+      Math.abs(a.lie.seats.length - 4) - Math.abs(b.lie.seats.length - 4),
   );
   return lies[0]?.lie ?? null;
 }

@@ -72,7 +72,7 @@ export const commandRefusalLabels = {
   counting: 'The countdown has just begun. Give people a few seconds.',
   unanswered: 'Nobody has answered yet. The vote closes when the countdown ends.',
   running: 'The step is running. Its result comes by itself.',
-  underWay: 'Some groups are not done yet. Wait for them, or press “Skip”.',
+  underWay: 'Some groups are not done yet. Wait for them, or choose “Skip”.',
   first: 'There is nothing earlier to show.',
   over: 'The lessons are over.',
   unchosen: 'Choose a lesson or an agenda under “Lessons” first.',

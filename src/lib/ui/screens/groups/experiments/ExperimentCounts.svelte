@@ -26,7 +26,7 @@
     {@const apart = describeApart(count)}
     <li class={tone}>
       <p class="title"><Text value={experimentTexts[count.experiment].title} /></p>
-      <p class="count number">
+      <p class="number">
         {#if count.clusters > 0}
           <b>
             {#if icon}<Icon name={icon} size="0.9em" />{/if}

@@ -63,7 +63,7 @@
         {/each}
         <td class="sum number">
           <Text value={pluralize(count, 'vote')} />
-          <b><Text value={count >= lie.quorum ? '✓ a quorum' : '✗ too few'} /></b>
+          <b><Text value={count >= lie.quorum ? '✓ quorum' : '✗ too few'} /></b>
         </td>
       </tr>
     {/each}
@@ -113,6 +113,7 @@
 
   .sum {
     width: 5.8em;
+    white-space: nowrap;
   }
 
   .liar {

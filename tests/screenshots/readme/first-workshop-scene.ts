@@ -138,7 +138,7 @@ async function playGroups(room: Classroom) {
   await readAndPressNext(room, 'Next: PBFT, several liars');
 
   await predict(room, 'PBFT, several liars');
-  await playExperiment(room, 'has accomplices');
+  await playExperiment(room, 'and has help');
   for (const next of ['Bring everybody back', 'Next step', 'Next step'])
     await readAndPressNext(room, next);
   return { groups, lie: [fork, votes] };

@@ -63,11 +63,11 @@ export function describeGroupBoard({
 export function explainGroupBoard({ groups, verb }: GroupBoard): string {
   if (verb !== 'commit') return '';
   if (groups.some(({ state }) => state === 'forked'))
-    return 'A fork: honest replicas were told different commands, and have committed them.';
+    return 'A fork: honest replicas have committed different commands at the same place in the log.';
   if (groups.some(({ seats }) => seats.some(({ liar }) => liar === 'convicted')))
     return 'A liar is convicted when its own signed messages prove the lie.';
   if (groups.some(({ state }) => state === 'no quorum'))
-    return 'A quorum is over half of all replicas, or about two thirds in a protocol that expects liars.';
+    return 'A quorum is over half of all replicas, or over two thirds in a protocol that expects liars.';
   return '';
 }
 

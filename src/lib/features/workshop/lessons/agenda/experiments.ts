@@ -56,7 +56,7 @@ export const experimentLessons: Readonly<Partial<Record<ExperimentName, Experime
         'They notice the lie, and stop.',
       ],
       right: 1,
-      why: 'Raft expects crashes, but no lies. The followers only answer “stored”. They never compare what they have stored.',
+      why: 'Only the leader counts the majority, and the followers believe it. They never compare their words with each other.',
     },
     slides: [
       {
@@ -84,20 +84,20 @@ export const experimentLessons: Readonly<Partial<Record<ExperimentName, Experime
         title: 'The lie',
         picture: 'lie',
         caption:
-          'A PBFT replica tells all others what it heard: that is its vote. Its copy takes only a word with enough votes, whatever the leader said.',
+          'Each PBFT replica tells all others what it heard: that is its vote. A word needs enough votes. An outvoted replica gets the winner from the others.',
       },
       {
         title: 'The votes',
         picture: 'votes',
         caption:
-          'An honest replica votes for only one word. So two words cannot both get a quorum. PBFT is safe even if nobody catches the liar.',
+          'An honest replica votes for only one word. So with one liar, two words cannot both get a quorum, even if nobody catches the liar.',
       },
     ],
   },
   'pbft-conspiracy': {
     ask: {
       given:
-        'PBFT again, but now the leader has accomplices. In a group of four, two lie together.',
+        'PBFT again, but now the leader has help. In a group of four, two will lie together.',
       text,
       answers: [
         'They stay equal: PBFT is made for liars.',
@@ -105,20 +105,20 @@ export const experimentLessons: Readonly<Partial<Record<ExperimentName, Experime
         'They end up with different words.',
       ],
       right: 2,
-      why: 'Two liars and one honest replica are a quorum of three. PBFT needs 3f + 1 replicas for f liars: four for one, and seven for two.',
+      why: 'Two liars among four make six votes: enough for two words. PBFT needs 3f + 1 replicas for f liars. Two liars need seven, with a quorum of five.',
     },
     slides: [
       {
         title: 'The lie',
         picture: 'lie',
         caption:
-          'The liars vote for both words. So each honest replica sees enough votes for the word that it was told. The proof comes too late.',
+          'The liars vote for both words. So each honest replica sees enough votes for the word that it was told. Catching the liars does not undo the fork.',
       },
       {
         title: 'The votes',
         picture: 'votes',
         caption:
-          'Two quorums always overlap. One honest replica in the overlap would save PBFT. With too many liars, the overlap has none.',
+          'Two quorums always share some replicas. An honest one would not vote for both words. But here all shared replicas are liars.',
       },
     ],
   },

@@ -56,7 +56,10 @@
       {@const before = honest[i - 1]?.says ?? null}
       <li>
         <p><span class="unseen">Was told</span> <WordChip word={wordOfLie(lie, told)} /></p>
-        <Icon name="down" size="1.1em" />
+        {#if says !== null && says !== told}<span class="outvoted soft">outvoted</span>{:else}<Icon
+            name="down"
+            size="1.1em"
+          />{/if}
         <div class="copy">
           <ReplicaSign
             radius="var(--radius-copy)"
@@ -166,6 +169,10 @@
   .honest li {
     grid-row: span 4;
     grid-template-rows: subgrid;
+  }
+
+  .outvoted {
+    font-size: max(var(--t-xs), 0.8em);
   }
 
   .copy {

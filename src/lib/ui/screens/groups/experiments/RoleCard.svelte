@@ -31,7 +31,7 @@
     ];
   });
   const heading = $derived.by(() => {
-    if (act === 'join the lie') return `You are an accomplice of ${names[deal.actor ?? -1]}.`;
+    if (act === 'join the lie') return `You help ${names[deal.actor ?? -1]} to lie.`;
     return isBot ? `${names[seat]} leads, and your device runs it.` : 'You are the leader.';
   });
   const label = $derived(

@@ -33,7 +33,7 @@
 
 <table class:crowded={columns.length > 4}>
   <caption>
-    <Text value="A word needs a quorum: {lie.quorum} of the {lie.seats.length} votes." />
+    <Text value="A word needs a quorum: votes from {lie.quorum} of the {lie.seats.length} replicas." />
   </caption>
   <thead>
     <tr>

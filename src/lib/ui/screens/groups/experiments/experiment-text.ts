@@ -65,7 +65,7 @@ export const experimentTexts: Readonly<Record<ExperimentName, ExperimentTexts>> 
   'pbft-conspiracy': {
     protocol: 'PBFT',
     title: 'PBFT, several liars',
-    instruction: 'PBFT: the leader lies, and has accomplices. Do the copies stay equal?',
+    instruction: 'PBFT: the leader lies, and has help. Do the copies stay equal?',
     watch: watchCopies,
     effect: 'broke',
     cause: 'when too many lied',
@@ -113,7 +113,7 @@ export function describeCopies(lie: ToldLie): string {
 /** Names the convicted liars; empty if there is none. */
 export function describeEvidence({ seats }: ToldLie, names: readonly string[]): string {
   const convicted = names.filter((_, seat) => seats[seat]?.isConvicted);
-  return convicted.length === 0 ? '' : `Signed messages prove that ${joinNames(convicted)} lied.`;
+  return convicted.length === 0 ? '' : `Caught: ${joinNames(convicted)} signed both words.`;
 }
 
 /** The outcome in one group, for its own phones. */

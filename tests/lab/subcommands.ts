@@ -10,7 +10,9 @@ export const labProgram = async () =>
     (await import('../room-simulation/fuzz-rooms-command.ts')).fuzzRoomsCommand(),
     (await import('../room-simulation/pairs/play-pairs-command.ts')).playPairsCommand(),
     (await import('../room-simulation/lectures/play-lessons-command.ts')).playLessonsCommand(),
-    (await import('../room-simulation/lectures/play-experiments-command.ts')).playExperimentsCommand(),
+    (
+      await import('../room-simulation/lectures/play-experiments-command.ts')
+    ).playExperimentsCommand(),
     (await import('../room-simulation/file-trials/judge-mutants-command.ts')).judgeMutantsCommand(),
     (await import('../features/printer/fuzz-command.ts')).fuzzPrinterCommand(),
     (await import('../features/banks/fuzz-command.ts')).fuzzBanksCommand(),

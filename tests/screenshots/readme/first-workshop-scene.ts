@@ -95,7 +95,9 @@ async function playExperiment({ wall, phones }: Classroom, instruction: string):
   while (!(await wall.getByText(fromGuide('2 of 2 done')).isVisible())) {
     // The role may move on before the press.
     for (const phone of phones)
-      await roleButtonOn(phone).click({ timeout: 500 }).catch(() => undefined);
+      await roleButtonOn(phone)
+        .click({ timeout: 500 })
+        .catch(() => undefined);
   }
 }
 
@@ -126,7 +128,11 @@ async function playGroups(room: Classroom) {
 
   await predict(room, 'PBFT, one liar');
   const liar = await Promise.any(
-    phones.map((phone) => buttonNamed(phone, fromGuide('Tell the lie')).waitFor().then(() => phone)),
+    phones.map((phone) =>
+      buttonNamed(phone, fromGuide('Tell the lie'))
+        .waitFor()
+        .then(() => phone),
+    ),
   );
   const groups = [await shootWall(wall), await shootPhone(liar)];
   await playExperiment(room, 'PBFT: the leader of each group lies.');
@@ -181,7 +187,11 @@ export const firstWorkshopScene: ReadmeScene = async (context) => {
   const { groups, lie } = await playGroups(room);
   await readAndPressNext(room, 'Finish');
   await expectQuotation(wall, 'What we found out');
-  for (const lesson of ['One liar breaks Raft.', 'One liar does not break PBFT.', 'Too many liars break PBFT too.'])
+  for (const lesson of [
+    'One liar breaks Raft.',
+    'One liar does not break PBFT.',
+    'Too many liars break PBFT too.',
+  ])
     await expectQuotation(wall, lesson);
   const end = [await shootWall(wall), await shootPhone(ben)];
 

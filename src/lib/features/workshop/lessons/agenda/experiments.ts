@@ -96,8 +96,7 @@ export const experimentLessons: Readonly<Partial<Record<ExperimentName, Experime
   },
   'pbft-conspiracy': {
     ask: {
-      given:
-        'PBFT again, but now the leader has help. In a group of four, two will lie together.',
+      given: 'PBFT again, but now the leader has help. In a group of four, two will lie together.',
       text,
       answers: [
         'They stay equal: PBFT is made for liars.',

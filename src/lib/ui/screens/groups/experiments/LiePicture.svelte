@@ -85,8 +85,8 @@
   .lie {
     --radius-copy: 1.75em;
     display: grid;
-    grid-template: auto 1.7em repeat(4, auto) / auto minmax(0, 1fr) auto;
-    width: min(100%, 9em + var(--columns) * 7em);
+    grid-template: auto 1.7em repeat(4, auto) / auto minmax(0, 1fr);
+    width: min(100%, 4.5em + max(3, var(--columns)) * 7em);
     margin-inline: auto;
     line-height: 1.2;
   }
@@ -123,7 +123,7 @@
   }
 
   bdi {
-    max-width: 100%;
+    max-width: 95%;
     margin-top: 0.3em;
     font-weight: var(--bold);
   }
@@ -189,11 +189,8 @@
     translate: -50%;
   }
 
-  @media (--not-phone) {
-    /* An empty column as wide as the labels keeps the picture in the middle. */
-    .lie {
-      grid-template-columns: 4.5em minmax(0, 1fr) 4.5em;
-    }
+  .crowded {
+    font-size: max(var(--t-xs), 0.76em);
   }
 
   @media (--phone) {
@@ -209,6 +206,10 @@
     .crowded {
       --radius-copy: 1.5em;
       font-size: var(--t-xs);
+    }
+
+    .crowded .outvoted {
+      visibility: hidden;
     }
   }
 </style>

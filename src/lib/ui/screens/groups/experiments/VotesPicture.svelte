@@ -33,7 +33,9 @@
 
 <table class:crowded={columns.length > 4}>
   <caption>
-    <Text value="A word needs a quorum: votes from {lie.quorum} of the {lie.seats.length} replicas." />
+    <Text
+      value="A word needs a quorum: votes from {lie.quorum} of the {lie.seats.length} replicas."
+    />
   </caption>
   <thead>
     <tr>
@@ -41,9 +43,7 @@
       {#each columns as seat, i (i)}
         <th scope="col" class:liar={isLiar(seat)}>
           <bdi class="ellipsis" translate="no">{seat.name}</bdi>
-          <span class={isLiar(seat) ? 'tone-fail' : 'soft'}>
-            <Text value={isLiar(seat) ? 'liar' : 'honest'} />
-          </span>
+          {#if isLiar(seat)}<span class="tone-fail">liar</span>{/if}
         </th>
       {/each}
       <td class="sum"></td>
@@ -72,7 +72,7 @@
 
 <style>
   table {
-    width: min(100%, 34em);
+    width: min(100%, 46em);
     margin-inline: auto;
     line-height: 1.2;
     text-align: center;
@@ -92,6 +92,10 @@
     font-size: 1em;
     text-align: center;
     vertical-align: middle;
+  }
+
+  thead th {
+    vertical-align: top;
   }
 
   tbody tr {
@@ -134,6 +138,10 @@
     color: var(--on-term);
     background: var(--colour);
     border: 0.08em solid var(--ink);
+  }
+
+  .crowded {
+    font-size: max(var(--t-xs), 0.85em);
   }
 
   @media (--phone) {

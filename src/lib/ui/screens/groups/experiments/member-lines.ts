@@ -23,8 +23,10 @@ export function memberLinesOf(
   if (actor === null) return ['The leader has crashed.', detail];
   const leader = names[actor];
   if (!isLieExperiment(name)) return [`${leader} leads, and will crash.`, detail];
-  const helpers = accomplices.length > 0 ? joinNames(accomplices.map((seat) => names[seat] ?? '')) : '';
+  const helpers =
+    accomplices.length > 0 ? joinNames(accomplices.map((seat) => names[seat] ?? '')) : '';
   if (role?.act === 'join the lie') return [`You vote for both words of ${leader}.`, detail];
-  if (role) return [helpers ? `You lie together with ${helpers}, when all are ready.` : 'You lie.', detail];
+  if (role)
+    return [helpers ? `You lie together with ${helpers}, when all are ready.` : 'You lie.', detail];
   return [`${leader} leads, and will lie.${helpers && ` ${helpers} will help.`}`, detail];
 }

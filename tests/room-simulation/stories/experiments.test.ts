@@ -17,6 +17,7 @@ import type { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { venues } from '../world/venue.ts';
 import { groupWaitMsMax } from './helpers/groups.ts';
+import { pairRemote } from './helpers/lessons.ts';
 import { expectWithin, waitFor } from './helpers/story.ts';
 
 interface ClassSetup {
@@ -50,6 +51,8 @@ const roleOf = (person: Person) => person.groups?.experiment?.role;
 const holderOf = ({ phones }: SimulatedWorkshop, ...acts: string[]) =>
   phones.find((one) => !one.device.isAsleep && acts.includes(roleOf(one)?.act ?? ''));
 const press = (person: Person) => person.tab.app?.groupActions?.playRole();
+const seatOf = ({ screen }: Person) =>
+  screen?.session.run?.setting.voters.indexOf(screen.session.id);
 const countOn = ({ founder }: SimulatedRoom) => founder.groups?.board?.counts.at(-1);
 
 function lock({ tab, device }: Person): void {
@@ -159,6 +162,80 @@ if (isFullSize) {
       expect(outcomes).toMatchObject([{ hasEffect: true }]);
     }),
   );
+
+  test('a conspiracy whose victim sleeps through its word is told again, and is not counted as survived', () =>
+    afterDeal('pbft-conspiracy', 4, async (workshop, room) => {
+      press(await waitFor(room, 5_000, () => holderOf(workshop, 'join the lie')));
+      await room.pass(6_000);
+      const liar = present(holderOf(workshop, 'lie'));
+      const { code } = present(liar.groups?.place);
+      const victim = present(workshop.phones.find((one) => seatOf(one) === 3));
+      lock(victim);
+      press(liar);
+      await room.pass(2_000);
+      victim.comeBack();
+      const { outcomes } = await workshop.finishExperiment();
+      expect(liar.groups?.place?.code).not.toBe(code);
+      expect(outcomes).toMatchObject([{ hasEffect: true }]);
+    }));
+
+  test('a primary that has lost its view in its sleep gets a new cluster, and proposes its words there', () =>
+    afterDeal('pbft-liar', 4, async (workshop, room) => {
+      const liar = present(holderOf(workshop, 'lie'));
+      lock(liar);
+      await room.pass(8_000);
+      liar.comeBack();
+      await workshop.finishExperiment();
+      expect(liar.groups?.experiment?.trial?.lie?.seats[0]).toMatchObject({
+        id: liar.memberId,
+        role: 'liar',
+      });
+    }));
+
+  test('a remote that is paired between two experiments has the first result, and leads the second to its slides', () =>
+    afterDeal('raft-liar', 3, async (workshop, room) => {
+      press(present(holderOf(workshop, 'lie')));
+      await workshop.finishExperiment();
+      await workshop.press('next');
+      const remote = await pairRemote(room);
+      const { lessons } = present(remote.screen);
+      await workshop.reachExperiment();
+      void lessons.controller?.takeOver();
+      await room.pass(3_000);
+      lock(room.founder);
+      await workshop.until('the result', () => remote.groups?.board?.counts.at(-1)?.clusters);
+      await room.pass(2_000);
+      void lessons.controls.dispatch({ type: 'next' });
+      const counts = () => lessons.view?.groupResults?.counts.map(({ withEffect }) => withEffect);
+      await expectWithin(room, 30_000, counts, [1, 0]);
+    }));
+
+  test('a latecomer joins a broken group, and keeps nobody waiting', () =>
+    afterDeal('raft-liar', 3, async (workshop, room) => {
+      press(present(holderOf(workshop, 'lie')));
+      await workshop.finishExperiment();
+      const latecomer = workshop.invite('idle');
+      await expectWithin(room, 30_000, () => latecomer.groups?.place?.number, 1);
+      expect(workshop.lessons.controls.status?.nextRefusal).toBeNull();
+    }));
+
+  test('a gathering goes on after Back, Skip leaves out one experiment, and a split by hand is none', () =>
+    inClass({ students: 2, manner: 'idle', from: 'lost-quorum' }, async (workshop, room) => {
+      const split = () => room.founder.screen?.session.roomConfig?.split;
+      await workshop.formOneGroup();
+      await workshop.press('back');
+      await workshop.press('next');
+      expect(split()?.isGathering).toBe(true);
+      await workshop.press('back');
+      await workshop.press('skip');
+      await workshop.press('closeVote');
+      void room.facilitatorActions.split({ protocol: 'raft', instruction: '' });
+      await room.pass(3_000);
+      await workshop.press('next');
+      await room.pass(3_000);
+      expect(workshop.lessons.view).toMatchObject({ title: 'Raft, one liar', phase: 'voted' });
+      expect(await lastSlideOf(workshop, room)).toHaveLength(5);
+    }));
 
   test('the lie stays with one person through reloads of its phone and of the wall, and a latecomer spoils nothing', () =>
     afterDeal('pbft-liar', 4, async (workshop, room) => {

@@ -101,7 +101,9 @@ export class GroupCoordinator implements CoordinatorHandle {
   }
 
   get hadGroups(): boolean {
-    return (this.#editor?.occupied.length ?? 0) > 0;
+    return (
+      this.#editor !== null && !this.#editor.table.isGathering && this.#editor.occupied.length > 0
+    );
   }
 
   get results(): readonly ExperimentResult[] {
@@ -145,6 +147,9 @@ export class GroupCoordinator implements CoordinatorHandle {
     if (event.type === 'groups' && isFacilitator) this.#onMessage(event.from, event.message);
     if (event.type === 'link' && event.status.state === 'up') this.#sendTable([event.status.peer]);
     if (event.type !== 'roomConfig') return;
+    // A new deputy needs the results of earlier splits. It takes a table only when it knows of its own rights.
+    if (!isSame(event.policy.delegation, event.policyBefore?.delegation ?? event.policy.delegation))
+      clock.setTimeout(() => this.#sendTable(this.#session.facilitators), catchUpMs);
     if (isFacilitator && roomConfig?.split) {
       if (!this.#stopTicks) this.#tickedAt = this.#now;
       this.#stopTicks ??= repeatOnClock(clock, tickMs, () => this.#tick());
@@ -178,7 +183,10 @@ export class GroupCoordinator implements CoordinatorHandle {
   /** Adopts a newer table from another facilitator. It may arrive before the room config that announces its split. */
   #onTable(table: GroupTable): void {
     const own = this.#editor?.table;
-    if (own?.split === table.split ? outranks(table, own) : !this.#current) this.#edit(table);
+    const isOfPresentSplit = table.split === this.#session.roomConfig?.split?.id;
+    const isNewer = !own || outranks(table, own);
+    if (own?.split === table.split ? isNewer : !this.#current && (isOfPresentSplit || isNewer))
+      this.#edit(table);
   }
 
   #edit(table: GroupTable): GroupTableEditor {
@@ -325,7 +333,7 @@ export class GroupCoordinator implements CoordinatorHandle {
 
   #sendTable(receivers: readonly MemberId[]): void {
     const { id: self, isFacilitator, facilitators, router } = this.#session;
-    const table = this.#current?.table;
+    const table = this.#editor?.table;
     const others = receivers.filter((id) => id !== self && facilitators.includes(id));
     if (table && isFacilitator && others.length > 0)
       router.multicast(others, { type: 'groupTable', table });

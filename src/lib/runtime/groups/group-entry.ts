@@ -135,7 +135,7 @@ export class GroupEntry implements GroupMembership {
       player.tick(tickMs);
       const healing = healer.outcome && { heals: this.#heals, hasFailed: healer.outcome.hasFailed };
       this.report = {
-        ...reporter.report(),
+        ...reporter.report(player),
         ...(healing && { healing }),
       };
       this.#host.onTick();

@@ -72,14 +72,11 @@ const countMembers = (
 export const isBrokenGroup = ({ state }: GroupPicture): boolean =>
   state === 'forked' || state === 'stopped';
 
-function nameIn(
-  { members, former }: BreakoutGroup,
-  id: MemberId,
-  { nameOf }: GroupPictureContext,
-): string {
-  const isKnown = members.some((member) => member.id === id) || former.includes(id);
-  return isKnown ? shorten(nameOf(id), groupLimits.nameCharactersMax) : unknownName;
-}
+export const isOrWasMember = ({ members, former }: BreakoutGroup, id: MemberId): boolean =>
+  members.some((member) => member.id === id) || former.includes(id);
+
+const nameIn = (group: BreakoutGroup, id: MemberId, { nameOf }: GroupPictureContext): string =>
+  isOrWasMember(group, id) ? shorten(nameOf(id), groupLimits.nameCharactersMax) : unknownName;
 
 /** The picture of a group without a cluster: one seat for each member. */
 export function pictureOfMembers(

@@ -34,7 +34,7 @@ export class GroupReporter {
   }
 
   /** Builds the tab's current report of its group. Call it about twice a second. */
-  report(): GroupReport {
+  report({ wasInterrupted }: { readonly wasInterrupted: boolean }): GroupReport {
     const { session, bots, group } = this.#handle;
     const { code, roomConfig } = session;
     const { observer } = this;
@@ -61,6 +61,7 @@ export class GroupReporter {
         harm: observer.harm,
         isNext: roomConfig?.next?.draft.roster.some(({ id }) => id === session.id) ?? false,
         ...(told && { told }),
+        ...(wasInterrupted && { wasInterrupted }),
       },
     };
   }
@@ -98,7 +99,7 @@ function replicaReportOf(member: ScreenSession, observer: ClusterObserver): Grou
   };
 }
 
-/** The sample words of this member's lie, once its replica has sent the second one. */
+/** The sample words of this member's lie, once its replica has proposed them. */
 function toldWordsOf({ forensics }: ScreenSession): GroupClusterReport['told'] {
   const lie = forensics.lying.find(({ words }) => words);
   const words = lie?.words?.map(offeredWordIndexOf);
@@ -106,9 +107,9 @@ function toldWordsOf({ forensics }: ScreenSession): GroupClusterReport['told'] {
     ({ what, sent }) =>
       what === lie?.what && sent.some(({ carries, subject }) => carries ?? subject),
   );
-  if (!report || !v.is(wordPairSchema, words)) return undefined;
-  const hasVoted = report.sent.some(({ subject }) => subject?.act === 'vote');
-  return { words, as: hasVoted ? 'votes' : 'proposals' };
+  // A backup of PBFT can only vote for the words.
+  const hasProposed = report?.sent.every(({ subject }) => subject?.act !== 'vote');
+  return hasProposed && v.is(wordPairSchema, words) ? words : undefined;
 }
 
 function conditionOf(

@@ -61,16 +61,17 @@ export function initialGroupTable(
   split: { readonly id: number; readonly protocol: RoomProtocolName },
   last?: GroupTable,
 ): GroupTable {
-  const { results = [], groups = [] } = last ?? {};
+  const { results = [], groups = [], version = 0, isGathering } = last ?? {};
   const kept = groups.map((group) => ({
     ...group,
-    members: group.members.map(({ id }) => drawnMember(id)),
+    // A gathering that was broken off goes on, so its small groups are still joined at the start.
+    members: isGathering ? group.members : group.members.map(({ id }) => drawnMember(id)),
     confirmed: null,
     trial: emptyTrial,
   }));
   return {
     split: split.id,
-    version: 0,
+    version,
     protocol: split.protocol,
     isGathering: true,
     heals: 0,
@@ -131,7 +132,7 @@ export class GroupTableEditor {
 
   /**
    * Adds a latecomer to the smallest healthy group that is below the usual size, or else to a new group. Groups grow
-   * further only when no number is free. Returns `false` if all groups are full.
+   * further only when no number is free, or during an experiment: a new group would keep all others waiting. Returns `false` if all groups are full.
    */
   addLatecomer(id: MemberId): boolean {
     const { isHealthy, isPresent, hasLeft } = this.#context;
@@ -140,8 +141,12 @@ export class GroupTableEditor {
     const open = this.occupied
       .filter((group) => this.#presentIn(group) < seatsMax)
       .sort((a, b) => sizeOf(a) - sizeOf(b));
-    const healthy = open.find((group) => this.#presentIn(group) > 0 && isHealthy(group));
-    const hasRoom = healthy && sizeOf(healthy) < groupSizeOf(this.table.protocol);
+    const { experiment, protocol } = this.table;
+    // An experiment breaks its clusters, and the next one forms them anew.
+    const healthy = open.find(
+      (group) => this.#presentIn(group) > 0 && (experiment || isHealthy(group)),
+    );
+    const hasRoom = healthy && (experiment || sizeOf(healthy) < groupSizeOf(protocol));
     const group = hasRoom ? healthy : (this.#emptyGroup() ?? healthy ?? open[0]);
     if (group) this.#add(newMember(id), group);
     return group !== undefined;

@@ -99,10 +99,10 @@ const clusterReportSchema = v.strictObject({
   harm: groupHarmSchema,
   /** Whether the sender has a seat in the next epoch, which starts when this one ends. */
   isNext: v.boolean(),
-  /** The two sample words that a replica of the sender's tab has told. A backup of PBFT can only vote for them. */
-  told: v.exactOptional(
-    v.strictObject({ words: wordPairSchema, as: v.picklist(['proposals', 'votes']) }),
-  ),
+  /** The two sample words that a replica of the sender's tab has proposed. */
+  told: v.exactOptional(wordPairSchema),
+  /** Set if the sender's tab has slept, reloaded or lost a link since the roles of an experiment were dealt. */
+  wasInterrupted: v.exactOptional(v.literal(true)),
 });
 export type GroupClusterReport = Of<typeof clusterReportSchema>;
 

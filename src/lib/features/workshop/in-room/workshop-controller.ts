@@ -34,6 +34,7 @@ import {
 } from '#features/workshop/lessons/messages.ts';
 import type { AudienceVote } from '#runtime/hall/content.ts';
 import {
+  experimentOfRun,
   hasSecretCards,
   isGroupsTurn,
   isQuestionPhase,
@@ -175,7 +176,7 @@ export class WorkshopController {
   /** The records of all finished lessons and of the groups, plus a partial record of the running lesson. */
   get records(): readonly LessonRecord[] {
     const { run, past: lessons } = recountedWorkshop(this.workshop, this.ballots);
-    const past = withGroupRecord(lessons, this.#handle.groups.results, this.workshop.agenda);
+    const past = withGroupRecord(lessons, this.#handle.groups.results, this.workshop);
     const lesson = lessonOf(run);
     if (!run || !lesson || run.phase === 'verdict') return past;
     const record = unfinishedLessonRecord(lesson, publicLessonRun(lesson, run), this.ballots);
@@ -207,7 +208,7 @@ export class WorkshopController {
       const { run, agenda } = this.workshop;
       this.#attendance.expectReturns();
       this.#setRun(run && { ...withRightAnswer(run, agenda), turn: this.#now });
-      if (run && run.phase !== 'verdict') {
+      if (run && run.phase !== 'verdict' && !isGroupsTurn(run)) {
         if (this.isSplit) this.workshop = { ...this.workshop, afterSplit: 'restart' };
         else await this.#restart(restartLessonStep);
       }
@@ -288,11 +289,15 @@ export class WorkshopController {
     else this.#runner.next();
   }
 
-  /** Leaves out the running groups item, and those that follow it directly. */
+  /** Leaves out the running groups item, and the free play that follows it directly. A prediction still gets its answer. */
   skipGroups(): void {
     const { run, agenda, isScored, isByName } = this.workshop;
+    if (run?.phase === 'voted') return this.next();
     const from = run?.place?.index ?? 0;
-    const index = agenda?.items.findIndex(({ type }, i) => i > from && type !== 'groups') ?? -1;
+    const index =
+      agenda?.items.findIndex(
+        (item, i) => i > from && (item.type !== 'groups' || item.experiment),
+      ) ?? -1;
     if (!agenda || index < 0) this.finish();
     else void this.start({ agenda, index }, { isScored, isByName, holder: null });
   }
@@ -440,7 +445,10 @@ export class WorkshopController {
   #waitForGroups(runner: LessonRunner): void {
     const { earlier, afterSplit } = this.workshop;
     if (!isSimulatedStep(runner.lesson, runner.run)) runner.onSplit();
-    if (isGroupsTurn(runner.run) && !earlier && !afterSplit && this.#working === 0)
+    // A split by hand is not the item's experiment.
+    const experiment = experimentOfRun(runner.run);
+    const isOfItem = !experiment || experiment === this.#handle.room.roomConfig?.split?.experiment;
+    if (isGroupsTurn(runner.run) && isOfItem && !earlier && !afterSplit && this.#working === 0)
       this.workshop = { ...this.workshop, afterSplit: 'next' };
   }
 

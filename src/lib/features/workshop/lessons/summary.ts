@@ -10,8 +10,14 @@ import {
   describeEffect,
   experimentTexts,
 } from '#ui/screens/groups/experiments/experiment-text.ts';
-import type { Agenda } from './agenda/agenda.ts';
-import { lessonLimits, type Finding, type LessonRecord, type TopScores } from './messages.ts';
+import { experimentOfRun } from './lesson-run.ts';
+import {
+  lessonLimits,
+  type Finding,
+  type LessonRecord,
+  type TopScores,
+  type Workshop,
+} from './messages.ts';
 import type { WorkshopSummaryView } from './public-view.ts';
 
 /** The id of the groups' record. */
@@ -38,14 +44,15 @@ export const describeFinding = ({ count, total, text, lesson = '' }: Finding): s
   `${lesson} ${total > 0 ? `${count} of ${total} ${text}` : text}`.trim();
 
 /**
- * Adds or renews the record of the groups, once an experiment has begun. It then has all experiments of `agenda`, also
+ * Adds or renews the record of the groups, once the workshop has reached an experiment. It then has all of `agenda`, also
  * the skipped ones. Those with a sentence to take home come first.
  */
 export function withGroupRecord(
   past: readonly LessonRecord[],
   results: readonly ExperimentResult[],
-  agenda: Agenda | null,
+  { agenda, run }: Pick<Workshop, 'agenda' | 'run'>,
 ): readonly LessonRecord[] {
+  if (results.length === 0 && !(run && experimentOfRun(run))) return past;
   const planned = agenda?.items.map((item) => item.type === 'groups' && item.experiment) ?? [];
   const findings = experimentNames
     .flatMap((name) => {
@@ -53,7 +60,6 @@ export function withGroupRecord(
       return count || planned.includes(name) ? findingOf(name, count) : [];
     })
     .sort((a, b) => Number('lesson' in b) - Number('lesson' in a));
-  if (results.length === 0) return past;
   const verdict = findings.map(describeFinding).join(' ');
   return [
     ...past.filter(({ lesson }) => lesson !== groupsId),

@@ -50,11 +50,18 @@ function liesOfLeader(experiment: ExperimentName, deal: Deal, pair: WordPair): B
   return accomplices.length > 0 ? [lie, votingForBoth(accomplices)] : [lie];
 }
 
+/** A longer pause between two ticks is a sleep, in ms. */
+const pauseMsMax = 1_500;
+
 export class RolePlayer {
+  /** Whether this tab has slept, reloaded or lost a link since the deal. Its replica may then have missed a message. */
+  wasInterrupted = false;
   readonly #handle: JoinedRoom;
   readonly #group: GroupMembership;
   readonly #reporter: GroupReporter;
   #turn: Turn | null = null;
+  /** The time of day at the last tick, in ms; `null` until this page has run a cluster. */
+  #tickedAt: number | null = null;
   #words: WordPair = [0, 1];
 
   constructor(handle: JoinedRoom, group: GroupMembership, reporter: GroupReporter) {
@@ -86,6 +93,7 @@ export class RolePlayer {
     const { experiment } = order;
     const deal = place.trial?.tries === order.tries ? place.trial.deal : null;
     const isOurs = deal?.cluster === this.#handle.session.run?.setting.cluster;
+    this.#watchForInterruption(isOurs ? deal : null);
     if (!experiment || !deal || !isOurs) {
       this.#turn = null;
       return;
@@ -102,6 +110,18 @@ export class RolePlayer {
       if (turn?.seat !== seat || turn.isPressed) this.#joinLie(seat, deal);
     if (turn?.isPressed && turn.act === 'crash') this.#crash(turn.seat);
     if (turn?.isPressed && turn.act === 'lie') this.#lie(turn.seat, experiment, deal);
+  }
+
+  /** A page whose cluster has a deal from the start has reloaded. */
+  #watchForInterruption(deal: Deal | null): void {
+    const { clock, run, links, id: self } = this.#handle.session;
+    const now = clock.wallClock();
+    const hasPaused = now - (this.#tickedAt ?? -Infinity) > pauseMsMax;
+    const lacksLink = (run?.setting.voters ?? []).some(
+      (id, seat) => id !== self && !deal?.away.includes(seat) && !links.isReachable(id),
+    );
+    this.wasInterrupted = deal !== null && (this.wasInterrupted || hasPaused || lacksLink);
+    this.#tickedAt = run ? now : null;
   }
 
   /** A tab has one button. Its other accomplices, such as bots, need no press. */

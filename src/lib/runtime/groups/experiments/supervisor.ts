@@ -1,8 +1,9 @@
 /** The coordinator's part that leads each group through the running try of an experiment. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ExperimentName } from '#runtime/hall/experiment-messages.ts';
 import type { GroupPicture } from '#runtime/hall/group-messages.ts';
 import type { BreakoutGroup } from '#runtime/room/split/table-schema.ts';
-import { witnessesOf } from '../picture.ts';
+import { isOrWasMember, witnessesOf } from '../picture.ts';
 import type { SupervisorContext } from '../supervisor.ts';
 import type { GroupTableEditor } from '../table.ts';
 import { advanceTrial } from './trial.ts';
@@ -56,7 +57,8 @@ export class ExperimentSupervisor {
     if (!witnesses) return group.trial;
     const waitIn = (state: string) =>
       this.#lasted(`${witnesses.cluster.id} ${group.code} ${state}`, context.now);
-    return advanceTrial(group.trial, { ...shown, witnesses, waitIn });
+    const isMember = (id: MemberId) => isOrWasMember(group, id);
+    return advanceTrial(group.trial, { ...shown, witnesses, isMember, waitIn });
   }
 
   /** For how long each review has asked for `key`, in ms. */

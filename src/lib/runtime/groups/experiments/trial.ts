@@ -1,4 +1,5 @@
 /** Follows one group through an experiment, from its members' reports. Pure: the caller keeps the time. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   experiments,
   type Deal,
@@ -31,6 +32,8 @@ export interface TrialScene {
   readonly experiment: ExperimentName;
   readonly picture: GroupPicture;
   readonly witnesses: Witnesses;
+  /** Whether a person is in the group, or has been in its room. */
+  readonly isMember: (id: MemberId) => boolean;
   /** Says that the group is in this state now. Returns for how many ms it has been so, without a break. */
   readonly waitIn: (state: TrialWait) => number;
 }
@@ -109,26 +112,30 @@ function advanceCrashes(trial: DealtTrial, scene: TrialScene): Trial | 'stuck' {
 
 // Lies.
 
-/** The role stays with the seat that led at the deal. */
+/** The role stays with the seat that led at the deal. A group that is formed anew keeps its first primary. */
 function advanceLie(trial: DealtTrial, scene: TrialScene): Trial | 'stuck' {
-  const { experiment, picture } = scene;
+  const { experiment, picture, witnesses } = scene;
   const { deal } = trial;
   const lie = toldLieOf(trial, scene);
+  const isForked = picture.state === 'forked';
   const isBroken = isBrokenGroup(picture) || trial.outcome?.hasEffect === true;
   const done = { deal, outcome: outcomeWith(isBroken), lie };
   const waiting = { deal, outcome: null, lie };
-  if (trial.outcome) return done;
+  if (trial.outcome || (lie && isSettled(lie, isBroken, experiment))) return done;
+  if (isForked) return isOverdue('unclear', scene) ? done : waiting;
+
   const lacksDevice = picture.seats.some((one, seat) => isAway(one) && !deal.away.includes(seat));
-  if (lacksDevice && !isBroken) return isOverdue('away', scene) ? 'stuck' : waiting;
-  if (!isBroken && !isLieSeen(deal, scene)) {
-    // Only a primary can propose two words.
-    const hasLostView =
-      experiment === 'pbft-conspiracy' && !lie && ![null, deal.actor].includes(picture.leader);
+  if (lacksDevice) return isOverdue('away', scene) ? 'stuck' : waiting;
+  if (!lie || !isLieSeen(deal, scene)) {
+    // Under PBFT, only the primary can propose two words.
+    const needsView = experiments[experiment].protocol === 'pbft' && !lie;
+    const hasLostView = needsView && ![null, deal.actor].includes(picture.leader);
     return hasLostView || isOverdue('untold', scene) ? 'stuck' : waiting;
   }
-  return (lie && isSettled(lie, isBroken, experiment)) || isOverdue('unclear', scene)
-    ? done
-    : waiting;
+  if (!isOverdue('unclear', scene)) return waiting;
+  // The words are told once. A replica that has missed its word, or an accomplice's vote, has not been tested.
+  const mayHaveMissed = [...witnesses.reports.values()].some((one) => one.wasInterrupted);
+  return mayHaveMissed && experiment !== 'pbft-liar' ? 'stuck' : done;
 }
 
 /** The liar's own word is not enough: another replica has executed one of its words, or most have convicted it. */
@@ -140,13 +147,17 @@ function isLieSeen({ actor }: Deal, { picture, witnesses }: TrialScene): boolean
   return isConvicted || (isExecuted && witnesses.confirm(({ liars }) => liars > 0));
 }
 
-/** Whether every honest copy has a word, the verdict fits these words, and the evidence has arrived. */
+/**
+ * Whether nothing is left to wait for: every honest copy has a word, the verdict fits these words, and the evidence has
+ * arrived. Where a fork is possible, equal words may only mean that a replica has missed its own.
+ */
 function isSettled({ seats }: ToldLie, isBroken: boolean, experiment: ExperimentName): boolean {
   const said = new Set(seats.filter(({ role }) => role === 'honest').map(({ says }) => says));
   const liars = seats.filter(({ role }) => role === 'liar' || role === 'accomplice');
   const hasEvidence =
     experiments[experiment].protocol === 'raft' || liars.every(({ isConvicted }) => isConvicted);
-  return !said.has(null) && said.size > 1 === isBroken && hasEvidence;
+  const fits = isBroken ? said.size > 1 : said.size === 1 && experiment === 'pbft-liar';
+  return !said.has(null) && fits && hasEvidence;
 }
 
 /** Adds the newest reports to the picture of the lie. What a tab has reported stays, because a reload forgets it. */
@@ -154,9 +165,9 @@ function toldLieOf({ deal, lie: before }: DealtTrial, scene: TrialScene): ToldLi
   const { experiment, picture, witnesses } = scene;
   const { cluster, owners, reports, replicas } = witnesses;
   const liar = deal.actor === null ? undefined : owners[deal.actor];
-  const told = liar && reports.get(liar)?.told;
-  const words = before?.words ?? (told?.as === 'proposals' ? told.words : null);
-  if (!words) return null;
+  const words = before?.words ?? (liar && reports.get(liar)?.told);
+  // Half of a group can report any seats, but it must not name a stranger on the wall.
+  if (!words || !cluster.seats.every((id) => id === null || scene.isMember(id))) return before;
   const seats = cluster.seats.map((id, seat): ToldLie['seats'][number] => {
     const known = before?.seats[seat];
     const role = roleOf(seat, deal);

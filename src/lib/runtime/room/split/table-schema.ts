@@ -50,7 +50,7 @@ export type BreakoutGroup = v.InferOutput<typeof groupSchema>;
 
 export const groupTableSchema = v.strictObject({
   split: integerSchema,
-  /** A counter that grows with each change. Of two tables of one split, the facilitators keep the higher version. */
+  /** A counter that grows with each change, also from one split to the next. The facilitators keep the higher version. */
   version: integerSchema,
   protocol: protocolNameSchema,
   isGathering: v.boolean(),

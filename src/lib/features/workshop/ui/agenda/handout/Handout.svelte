@@ -72,7 +72,7 @@
         <p class="question" dir="auto"><Text value={item.instruction} /></p>
       {/if}
       {#each handoutQuestions(item, hasAnswers) as { text, answers, right, why }, i (i)}
-        {#if lesson}<p class="question"><Text value={text} /></p>{/if}
+        {#if item.type !== 'question'}<p class="question"><Text value={text} /></p>{/if}
         <ul>
           {#each answers as answer, place (place)}
             <li class:right={place === right}>

@@ -10,7 +10,10 @@ import { parseCodeLink } from '#features/own-code/judge/code-link.ts';
 import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
 import { studentDraft } from '#features/own-code/ui/own-file/student-draft.ts';
 import { parseLieAddress } from '#features/own-code/ui/own-lie/lie-link.ts';
-import { unknownItemProblem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+import {
+  groupPlanOf,
+  unknownItemProblem,
+} from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 import {
   readAgendaFile,
   parseAgendaLink,
@@ -22,6 +25,8 @@ interface SavedWork {
   readonly lieLink: string;
   readonly agendaLink: string;
   readonly agendaFile: string;
+  /** The groups items of the built-in workshops, from before there were experiments. */
+  readonly groupsAgendaFile: string;
   /** The browser's local storage. */
   readonly notes: Readonly<Record<string, string>>;
 }
@@ -64,4 +69,16 @@ test('an agenda opens from its file, its link and its note, and finds its lesson
   expect(parseAgendaLink(saved.agendaLink)).toEqual(agenda);
   expect(storedAgendas()).toContainEqual(expect.objectContaining({ id: 'mjq1x2ab', agenda }));
   expect(await Promise.all(agenda.items.map(unknownItemProblem))).toEqual(['', '', '', '']);
+});
+
+test('an agenda with groups and without experiments opens, and its groups play freely', async () => {
+  const agenda = await readAgendaFile(new Blob([saved.groupsAgendaFile]));
+  expect(agenda).toEqual(JSON.parse(saved.groupsAgendaFile));
+  expect(await Promise.all(agenda.items.map(unknownItemProblem))).toEqual(['', '', '', '']);
+  expect(agenda.items.map(groupPlanOf)).toStrictEqual(
+    ['raft', 'raft', 'raft', 'pbft'].map((protocol) => ({
+      protocol,
+      instruction: expect.any(String),
+    })),
+  );
 });

@@ -7,7 +7,7 @@ import { MemberReplicaControls } from '#runtime/room/member-replica-controls.ts'
 import { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { present } from '../setup/present.ts';
 import { isFullSize, bySuiteSize } from '../setup/suite-size.ts';
-import { fuzzActionNames } from './fuzzer/acts/index.ts';
+import { experimentActionNames, fuzzActionNames } from './fuzzer/acts/index.ts';
 import { fuzzStepsOfSeed, parseFuzzPlan, protocolOfSeed, formatFuzzPlan } from './fuzzer/plan.ts';
 import { playFuzzPlan, playFuzzSeed } from './fuzzer/play-plan.ts';
 import { scriptSetupOfSeed, seedHasScript } from './fuzzer/script/script-setup.ts';
@@ -68,7 +68,7 @@ test('the seeds draw every act', () => {
     const steps = fuzzStepsOfSeed(seed, seedHasScript(seed) ? scriptSetupOfSeed(seed, 3) : null);
     return Array.from({ length: 16 }, () => steps.next().value.act);
   });
-  expect(new Set(drawn.flat())).toEqual(new Set(fuzzActionNames));
+  expect(new Set(drawn.flat())).toEqual(new Set([...fuzzActionNames, ...experimentActionNames]));
 });
 
 test('the printed plan of a seed plays the same run again, and another seed plays another', async () => {
@@ -158,6 +158,17 @@ if (isFullSize) {
     expect(reached).toEqual(
       expect.arrayContaining(['a false report of a member', 'a true board: commits']),
     );
+  });
+
+  test('a group in which nobody presses gets a true outcome, also after a reload', async () => {
+    const { failure, reached } = await playFuzzPlan(
+      parseFuzzPlan(
+        '1 raft wifi lobby; Ana, Ben, Cleo; begin an experiment 0 0 12000, reload 1 0 1000, ' +
+          'wait for the groups 0 0 50',
+      ),
+    );
+    expect(failure).toBeNull();
+    expect(reached).toContain('a true board: an experiment is done');
   });
 
   test('a room whose quorum needs a former liar goes on without an excuse', async () => {

@@ -21,6 +21,7 @@ const guest: MemberScreenState & TabScreenState = {
   isRunning: true,
   isInGroup: false,
   isSplit: false,
+  hasExperiment: false,
   isWallBlank: false,
   lessons: null,
   activity: null,
@@ -37,6 +38,7 @@ const remote: Overrides = { isFacilitator: true, wantsSeat: false, isRemote: tru
 const controls: Overrides = { wantsControls: true };
 const blank: Overrides = { isWallBlank: true };
 const split: Overrides = { isSplit: true };
+const experiment: Overrides = { ...split, hasExperiment: true };
 const demo = { name: 'demo', noun: 'the demo' };
 
 const workshop = { isOver: false, isRewound: false };
@@ -67,6 +69,21 @@ const tables: Record<string, readonly Row[]> = {
     ['and a screen that watches', { ...split, ...watcher, ...lobby }, { type: 'groupWall' }],
     ['a blank wall stays blank', { ...split, ...projector, ...blank }, { type: 'blank' }],
     ['a remote stays a remote', { ...split, ...remote }, { type: 'remote' }],
+  ],
+  'an experiment': [
+    ['a group has its own screen', { ...experiment, isInGroup: true }, { type: 'experiment' }],
+    [
+      'a wish for the controls changes nothing',
+      { ...experiment, ...controls, isInGroup: true },
+      { type: 'experiment' },
+    ],
+    [
+      'it waits for its cluster',
+      { ...experiment, ...lobby, isInGroup: true },
+      { type: 'groupWait' },
+    ],
+    ['a guest without a group waits', experiment, { type: 'groupWait' }],
+    ['a projector shows all groups', { ...experiment, ...projector }, { type: 'groupWall' }],
   ],
   'a running room': [
     ['a guest has the controls', {}, { type: 'room', isWall: false, back: null }],

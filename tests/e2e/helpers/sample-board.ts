@@ -32,36 +32,34 @@ export async function showSampleBoard(wall: Page, count: number): Promise<void> 
       ...faults[seat],
     }));
     const leader = state === 'commits' ? Math.min(1, faults.length) : null;
-    return { number: i + 1, state, seats, leader, unseated: 0 };
+    return {
+      number: i + 1,
+      state,
+      seats,
+      leader,
+      unseated: 0,
+      ...(state === 'forked' && { isDone: true }),
+    };
   });
-  const beyond = groups.filter(({ state }) => state === 'forked' || state === 'stopped').length;
-  const within = count - beyond;
-  const raft = {
-    protocol: 'Raft',
-    replacedLeader: 0,
-    lostQuorum: 0,
-    clusters: count,
-    withLiar: count,
-    broken: Math.ceil(0.85 * count),
-    beyondTolerance: { clusters: 0, broken: 0 },
-    convicted: 0,
-  };
-  const pbft = {
-    protocol: 'PBFT',
-    replacedLeader: 0,
-    lostQuorum: 0,
-    clusters: within,
-    withLiar: within,
-    broken: 0,
-    beyondTolerance: { clusters: beyond, broken: beyond },
-    convicted: count,
-  };
+  const broken = groups.filter(({ state }) => state === 'forked' || state === 'stopped').length;
+  const done = groups.filter(({ isDone }) => isDone).length;
+  const none = { clusters: 0, broken: 0 };
+  const counts: GroupBoard['counts'] = [
+    { experiment: 'raft-liar', clusters: count, withEffect: count, apart: none },
+    {
+      experiment: 'pbft-liar',
+      clusters: count - broken,
+      withEffect: 0,
+      apart: { clusters: broken, broken },
+    },
+    { experiment: 'pbft-conspiracy', clusters: done, withEffect: done, apart: none },
+  ];
   const sample: GroupBoard = {
     protocol: 'PBFT',
     verb: 'commit',
     groups,
     isGathering: false,
-    results: [raft, pbft],
+    counts,
     unplaced: isFull ? 12 : 0,
   };
   await wall.evaluate((board) => {

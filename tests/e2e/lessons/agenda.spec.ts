@@ -58,6 +58,18 @@ test('an agenda is made in the page, and becomes a file, a handout, a link and h
   ]);
   await expect(main(page)).toContainText(`4 items, ${twoAreLeftLesson.minutes + 7} minutes`);
 
+  await tap(page, 'Add groups');
+  const task = items.last().getByLabel('Task');
+  await task.selectOption('Experiment: PBFT, several liars');
+  await expect(items.last().getByLabel('Protocol')).toHaveCount(0);
+  await expectAccessible(page);
+  await page.reload();
+  await expect(items.last().getByRole('heading')).toHaveText('PBFT, several liars');
+  await press(items.last().getByRole('button', { name: /^Edit item/ }));
+  await task.selectOption('Free play');
+  await expect(items.last().getByLabel('Protocol')).toHaveValue('pbft');
+  await tap(page, 'Remove item 5');
+
   await tap(page, 'Handout');
   await expect(main(page)).toContainText(lessonQuestionOf(twoAreLeftLesson, 0).text);
   await expect(main(page)).not.toContainText(/\(right\)|Hälfte|schweigen/);

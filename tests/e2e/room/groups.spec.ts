@@ -66,14 +66,13 @@ async function breakAndHeal(wall: Page, ben: Page, cleo: Page): Promise<void> {
   await expect(groupBannerOn(ben)).toContainText('with an empty store');
   await expectGroupSummary(wall, '1 of 1 cluster commits.');
   await wall.reload();
-  await expectGroupSummary(wall, 'Raft: a lie broke 1 of 1 cluster.');
-  await expectGroupSummary(wall, 'PBFT: a lie broke none of 2 clusters.');
+  await expectGroupSummary(wall, '1 of 1 cluster commits.');
 
   await tap(wall, 'Protocol…');
   await press(wall.getByRole('radio', { name: /^HotStuff/ }));
   await tap(wall, 'Start HotStuff in all groups');
-  await expectGroupSummary(wall, 'HotStuff: nobody has lied yet.');
-  await expectGroupSummary(wall, 'Raft: a lie broke 1 of 1 cluster.');
+  await expect(wall.getByRole('heading', { name: 'HotStuff' })).toBeVisible();
+  await expectGroupSummary(wall, '1 of 1 cluster commits.');
 }
 
 test(

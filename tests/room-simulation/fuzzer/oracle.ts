@@ -46,7 +46,7 @@ export class FuzzOracle {
   readonly writes: WriteLedger;
   /** The pictures of groups that were compared with the truth. */
   readonly truePictures: GroupPicture[] = [];
-  /** Of the groups, once somebody has chosen to lie. */
+  /** Of the groups, in an experiment and once somebody has chosen to lie. */
   readonly histories = new CoreHistories();
   /** By key: the names of all who have chosen to lie. */
   readonly #liars = new Map<MemberId, string>();
@@ -95,6 +95,11 @@ export class FuzzOracle {
     else this.#noteHarm('too many lies');
   }
 
+  /** Each group gets its own liars, and most of these experiments are meant to break it. */
+  noteLieExperiment(): void {
+    this.#noteHarm('too many lies');
+  }
+
   /** Lessons plant bugs, wipe disks and make several people lie. */
   noteLesson(): void {
     this.#noteHarm('a lesson');
@@ -130,6 +135,7 @@ export class FuzzOracle {
     if (this.#failure) throw this.#failure;
     this.#noteEpochs();
     this.#noteLies();
+    this.#noteRoles();
     this.#noteHistories();
     this.#checkOrders();
     this.#checkBoards();
@@ -248,9 +254,23 @@ export class FuzzOracle {
     }
   }
 
+  /** In an experiment, a tab lies by itself. Only a role excuses that. */
+  #noteRoles(): void {
+    for (const { name, groups, sessions } of this.#room.people) {
+      const deal = groups?.place?.trial?.deal;
+      for (const { id, run, seat, forensics } of deal ? sessions : []) {
+        if (!deal || run?.setting.cluster !== deal.cluster || !forensics.isLying) continue;
+        if (![deal.actor, ...deal.accomplices].includes(run.setting.voters.indexOf(id)))
+          throw new RoomFailure('lie without a role', `${seat.name} lies in the tab of ${name}`);
+        this.#liars.set(id, seat.name);
+      }
+    }
+  }
+
   #noteHistories(): void {
     const { people, world } = this.#room;
-    if (this.#liars.size === 0 || !people.some(({ groups }) => groups)) return;
+    const isNeeded = ({ groups }: Person) => groups?.experiment || (groups && this.#liars.size > 0);
+    if (!people.some(isNeeded)) return;
     for (const core of world.inspectReplicas()) this.histories.add(core);
   }
 

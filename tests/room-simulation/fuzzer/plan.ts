@@ -15,6 +15,7 @@ import { defaultDeviceTraits, type DeviceTraits } from '../world/device.ts';
 import { venueNames, type VenueName } from '../world/venue.ts';
 import { fuzzPeopleMax, randomDeviceTraits } from './acts/devices.ts';
 import {
+  experimentActionNames,
   fuzzActionNames,
   fuzzActions,
   groupActionNames,
@@ -253,6 +254,10 @@ function openingOf(random: SeededRandom, { opening = [] }: Theme): readonly Fuzz
 
 const seedHasGroups = (seed: number): boolean => new SeededRandom(seed, 'has groups').chance(200);
 
+/** Of the seeds with groups, these do experiments. The others play freely. */
+const seedHasExperiments = (seed: number): boolean =>
+  new SeededRandom(seed, 'has experiments').chance(500);
+
 /** Once a room with groups has split, these count as acts of its theme. */
 const actsBesideGroups: readonly FuzzActionName[] = [
   'crash',
@@ -315,15 +320,18 @@ export function* fuzzStepsOfSeed(
   }
   if (hasGroups) {
     for (let left = random.between(0, 3); left > 0; left--) yield stepOf(random.pick(bag));
-    while ((yield stepOf('split')) === false) yield stepOf(random.pick(bag));
+    const hasExperiments = seedHasExperiments(seed);
+    const split = hasExperiments && random.chance(700) ? 'begin an experiment' : 'split';
+    while ((yield stepOf(split)) === false) yield stepOf(random.pick(bag));
     if (script) yield stepOf('keys forge statuses');
-    else if (random.chance(600)) {
+    else if (!hasExperiments && random.chance(600)) {
       // The lecturer waits until the clusters run, and asks for a lie. Other acts seldom leave a lie the time to act.
       yield stepOf('read the board');
       for (let tries = 5; tries > 0; tries--) if ((yield stepOf('lie in a group')) !== false) break;
     }
     const often = groupActionNames.flatMap((name) => [name, name, name]);
     bag.push(...weighted(often).filter(isAllowed), ...asTheme(actsBesideGroups).filter(isAllowed));
+    if (hasExperiments) bag.push(...asTheme(weighted(experimentActionNames)));
   }
   for (;;) yield stepOf(random.pick(bag));
 }

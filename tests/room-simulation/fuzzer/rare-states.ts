@@ -72,6 +72,7 @@ const screenStates = {
   'a true board: a conviction': truePicture(({ seats }) =>
     seats.some(({ liar }) => liar === 'convicted'),
   ),
+  'a true board: an experiment is done': truePicture(({ isDone }) => isDone === true),
   'a gathered group': ({ groups }) => groups?.waitsFor === 'start' && groups.place,
   'a question of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'ask',
   'a result of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'result',

@@ -1,8 +1,7 @@
-/** Neighbours form groups and lie in them. The wall counts what the cores have done, and one press heals all. */
+/** Neighbours form groups and lie in them. The wall shows what the cores have done, and one press heals all. */
 import { expect, test, vi } from 'vitest';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
-import { describeGroupResult } from '#ui/screens/groups/board-text.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
@@ -63,8 +62,11 @@ const inClass = (sizes: readonly number[], story: Story) =>
 
 const codeOf = ({ groups }: Person) => groups?.place?.code;
 const statesIn = ({ founder }: SimulatedRoom) => groupPicturesOn(founder).map(({ state }) => state);
-const resultsIn = ({ founder }: SimulatedRoom) =>
-  founder.groups?.board?.results.map((result) => describeGroupResult(result).join(' '));
+/** For each group: how many of its seats the wall shows as convicted. */
+const convictionsIn = ({ founder }: SimulatedRoom) =>
+  groupPicturesOn(founder).map(
+    ({ seats }) => seats.filter(({ liar }) => liar === 'convicted').length,
+  );
 
 const coreOf = ({ device, screen }: Person) =>
   [...device.replicas]
@@ -127,10 +129,7 @@ test(
       release: [3, 3, 4, 4, 5, 6, 3, 5, 4, 3],
     });
     const n = sizes.length;
-    const byzantine = [
-      ['pbft', 'PBFT'],
-      ['hotstuff', 'HotStuff'],
-    ] as const;
+    const byzantine = ['pbft', 'hotstuff'] as const;
     return inClass(sizes, async (room, tables) => {
       const phones = tables.flat();
       // Only the liars' phones draw. That is faster, and the wall must not depend on it.
@@ -147,19 +146,15 @@ test(
         statesIn(room).filter((state) => state === 'forked' || state === 'stopped'),
       ).toHaveLength(n);
       await expectHealing(room, phones);
-      let last = `Raft: a lie broke ${n} of ${n} clusters.`;
-      expect(resultsIn(room)).toEqual([last]);
-      for (const [protocol, title] of isFullSize ? byzantine : []) {
+      for (const protocol of isFullSize ? byzantine : []) {
         void room.facilitatorActions.setGroupProtocol(protocol);
         await room.pass(3_000);
         await expectCommittingGroups(room, sizes);
         expect(await lieAtEach(room, tables)).toEqual({ broken: 0, convicted: n });
+        expect(convictionsIn(room)).toEqual(sizes.map(() => 1));
         await expectHealing(room, phones);
         room.founder.tab.reload();
         await room.pass(screenWaitMsMax);
-        const result = `${title}: a lie broke none of ${n} clusters. ${n} liars are convicted.`;
-        expect(resultsIn(room)).toEqual([last, result]);
-        last = result;
       }
       for (const [i, table] of tables.entries())
         expect(table.map(({ groups }) => groups?.place?.number)).toEqual(table.map(() => i + 1));
@@ -289,10 +284,10 @@ if (isFullSize) {
         for (const liar of table.slice(0, 2)) {
           lie(liar);
           await room.pass(lieMs);
+          expect(convictionsIn(room)).toEqual([1]);
           await expectHealing(room, table);
         }
         expect(coreOf(table[0])?.read('kept')).toEqual(expect.any(String));
-        expect(resultsIn(room)?.[0]).toMatch(/broke 0 of 1 cluster. 2 liars are convicted.$/);
       }),
   );
 
@@ -328,19 +323,20 @@ if (isFullSize) {
       expect(coreOf(first)?.read('rude')).toBeNull();
     }));
 
-  test('the wall tells two liars of four apart, and a later split keeps the groups and the count', () =>
+  test('the wall shows each liar, and a later split keeps the groups, and has no count of free play', () =>
     inClass([4, 3], async (room, [one, two]) => {
       await splitIntoGroups(room, 'pbft', [4, 3]);
       [one[1], one[2], two[1]].forEach(lie);
       await room.pass(lieMs);
-      const results = resultsIn(room);
-      expect(results?.[0]).toMatch(/of 1 cluster.*1 other cluster had more liars than PBFT/);
+      expect(
+        groupPicturesOn(room.founder).map(({ seats }) => seats.filter(({ liar }) => liar).length),
+      ).toEqual([2, 1]);
       void room.facilitatorActions.callBack();
       await expectWithin(room, screenWaitMsMax, () => peopleInGroup(room, 1).length, 0);
       room.founder.tab.reload();
       await room.pass(5_000);
       await splitIntoGroups(room, 'raft', [4, 3]);
       expect(two.map(({ groups }) => groups?.place?.number)).toEqual([2, 2, 2]);
-      expect(resultsIn(room)).toEqual([results?.[0], 'Raft: nobody has lied yet.']);
+      expect(room.founder.groups?.board?.counts).toEqual([]);
     }));
 }

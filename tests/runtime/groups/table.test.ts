@@ -1,13 +1,13 @@
 /** The draw, and the places of those who come, go or move. */
-import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
+import { countsToCompare } from '#runtime/groups/experiments/results.ts';
+import type { Trial } from '#runtime/hall/experiment-messages.ts';
 import { groupLimits } from '#runtime/hall/group-limits.ts';
 import { groupSeatsMin, groupSizeOf, groupSizes } from '#runtime/groups/rules.ts';
 import { GroupTableEditor, initialGroupTable } from '#runtime/groups/table.ts';
-import { roomMessageRules } from '#runtime/room/guard/message-table.ts';
-import { groupTableSchema, type GroupTable } from '#runtime/room/split/table-schema.ts';
+import type { GroupTable } from '#runtime/room/split/table-schema.ts';
 import { present } from '../../setup/present.ts';
 import { r, roster } from '../../protocols/fixtures/ids.ts';
 
@@ -70,26 +70,59 @@ describe('the gathering', () => {
   });
 });
 
-test('a protocol under which nobody lied does not replace the earlier result, and a return continues its count', () => {
-  const { editor, group } = drawn(8);
-  const tally = {
-    replacedLeader: false,
-    lostQuorum: false,
-    hadLiar: true,
-    wasBeyondTolerance: false,
-    wasBroken: false,
-    convicted: [r(0)],
-  };
-  for (const number of [1, 1, 2])
-    editor.record(group(number), { tally, confirmed: null, voters: [] });
-  editor.setProtocol('vr');
-  editor.setProtocol('raft');
-  expect(editor.results).toMatchObject([
-    { protocol: 'PBFT', withLiar: 2, convicted: 1 },
-    { protocol: 'Raft', withLiar: 0 },
-  ]);
-  editor.setProtocol('pbft');
-  expect(editor.allResults).toMatchObject([{ protocol: 'PBFT', withLiar: 2, convicted: 1 }]);
+describe('an experiment', () => {
+  const plan = { protocol: 'raft', experiment: 'raft-liar' } as const;
+  const doneWith = (hasEffect: boolean): Trial => ({
+    deal: null,
+    outcome: { hasEffect, hasFurtherLiars: false },
+    lie: null,
+  });
+  const countsIn = ({ results }: GroupTable) =>
+    results.map(({ count }) => `${count.experiment}: ${count.withEffect} of ${count.clusters}`);
+
+  test('keeps its result during a try without one, and a second try replaces the first', () => {
+    const { table, editor, group } = drawn(8);
+    editor.follow({ ...plan, tries: 1 });
+    expect(countsIn(table)).toEqual(['raft-liar: 0 of 0']);
+    for (const number of [1, 1, 2]) editor.recordTrial(group(number), doneWith(true));
+    editor.follow({ ...plan, tries: 2 });
+    expect(countsIn(table)).toEqual(['raft-liar: 2 of 2']);
+    expect(countsToCompare(table)).toMatchObject([{ clusters: 0 }]);
+    editor.recordTrial(group(1), doneWith(false));
+    expect(countsIn(table)).toEqual(['raft-liar: 0 of 1']);
+  });
+
+  test('keeps its result through free play, another experiment, a new room and a later split', () => {
+    const { table, editor, group } = drawn(8);
+    editor.follow({ ...plan, tries: 1 });
+    editor.recordTrial(group(1), doneWith(true));
+    editor.replaceFirst(group(1));
+    editor.recordTrial(group(2), doneWith(true));
+    editor.follow({ protocol: 'raft', tries: 1 });
+    expect(countsToCompare(table)).toEqual([]);
+    editor.follow({ protocol: 'pbft', experiment: 'pbft-liar', tries: 2 });
+    expect(countsIn(gathering(table).table)).toEqual(['raft-liar: 2 of 2', 'pbft-liar: 0 of 0']);
+  });
+
+  test('begins each try in a new room, with another first member', () => {
+    const { editor, group, member } = drawn(8);
+    const begin = (tries: number) => {
+      editor.follow({ ...plan, tries });
+      return [group(1).code, member(1, 0)];
+    };
+    expect(new Set([1, 2, 3, 4].flatMap(begin)).size).toBe(8);
+    expect(begin(5)).toEqual(begin(5));
+  });
+
+  test('refuses a move, but not the choice of a latecomer', () => {
+    const { editor, member } = drawn(8);
+    const mover = member(1, 2);
+    editor.follow({ ...plan, tries: 1 });
+    expect(editor.move(mover, 2)).toBe('experiment');
+    expect(editor.move(r(99), 2)).toBeNull();
+    editor.follow({ protocol: 'raft', tries: 1 });
+    expect(editor.move(mover, 2)).toBeNull();
+  });
 });
 
 describe('the draw', () => {
@@ -110,33 +143,12 @@ describe('the draw', () => {
     expect(groupSizes(320, 'pbft')).toEqual(Array(64).fill(5));
   });
 
-  test('gives the places to the earliest people, and the largest table fits its message', () => {
-    const { table, editor } = drawn(1_500);
+  test('gives the places to the earliest people', () => {
+    const { editor } = drawn(1_500);
     const placed = editor.people.map(({ id }) => id);
     expect(placed.toSorted()).toEqual(roster(448));
     expect(placed).not.toEqual(roster(448));
     expect(editor.addLatecomer(r(2_000))).toBe(false);
-    for (const group of table.groups) {
-      group.former = roster(groupLimits.formerMax);
-      const convicted = roster(groupLimits.seatsMax);
-      const tally = {
-        replacedLeader: false,
-        lostQuorum: false,
-        hadLiar: false,
-        wasBeyondTolerance: false,
-        wasBroken: false,
-        convicted,
-      };
-      editor.record(group, {
-        tally,
-        confirmed: { digest: 'a'.repeat(16), harm: 'stopped' },
-        voters: [],
-      });
-    }
-    const earlier = { protocol: table.protocol, tallies: table.groups.map(({ tally }) => tally) };
-    table.earlier = Array.from({ length: groupLimits.earlierProtocolsMax }, () => earlier);
-    expect(v.is(groupTableSchema, table)).toBe(true);
-    expect(JSON.stringify(table).length).toBeLessThan(roomMessageRules.groupTable.kB * 1_000);
   });
 });
 

@@ -2,7 +2,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
 import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
-import { faultlessDevice } from '#runtime/controls/actions.ts';
+import { faultlessDevice, type ReplicaAction } from '#runtime/controls/actions.ts';
 import { noLinkFault } from '#runtime/controls/link-fault.ts';
 import { FaultyMesh } from '#runtime/mesh/faults.ts';
 import { MemberReplicaControls } from '#runtime/room/member-replica-controls.ts';
@@ -21,13 +21,17 @@ const self = r(0);
 const ana = r(1);
 const ben = r(2);
 
-function tab() {
+function tab({ isInExperiment = false } = {}) {
   const clock = new ManualClock();
   const mesh = new FaultyMesh(new FakeMeshTransport(clock, self, [ana, ben]), {
     clock,
     random: Math.random,
   });
-  const run = { membership: { members: [self, ana, ben] }, setDevice: vi.fn() };
+  const run = {
+    membership: { members: [self, ana, ben] },
+    setDevice: vi.fn(),
+    machine: { crash: vi.fn() },
+  };
   const seat = { id: self, get: vi.fn(), put: vi.fn() };
   const session = {
     id: self,
@@ -43,6 +47,7 @@ function tab() {
     session as unknown as RoomSession,
     {
       emit: () => undefined,
+      isInExperiment: () => isInExperiment,
       onAction: () => undefined,
       declare: () => declared.push(controls.settings.faults.length),
     },
@@ -95,6 +100,25 @@ test('a written lie does not start if lies were forbidden during its trial', () 
   session.roomConfig.lies = false;
   controls.perform({ type: 'behave', behaviours });
   expect(session.forensics.behave.mock.calls).toEqual([[behaviours], [[]]]);
+});
+
+test('during an experiment, only a role changes the replica', () => {
+  const { controls, session, run } = tab({ isInExperiment: true });
+  const lie = {
+    type: 'behave',
+    behaviours: [{ what: 'silent', to: null, with: [], when: null }],
+  } satisfies ReplicaAction;
+  controls.perform(lie);
+  controls.perform({ type: 'crash' });
+  controls.perform({ type: 'cutAll' });
+  controls.perform({ type: 'setDevice', device: { disk: lyingDisk } });
+  expect(session.forensics.behave).not.toHaveBeenCalled();
+  expect(run.machine.crash).not.toHaveBeenCalled();
+  expect(controls.settings).toEqual({ faults: [], ...faultlessDevice });
+  controls.performRole(lie);
+  controls.performRole({ type: 'crash' });
+  expect(session.forensics.behave).toHaveBeenCalledExactlyOnceWith(lie.behaviours);
+  expect(run.machine.crash).toHaveBeenCalledOnce();
 });
 
 const clock = { rate: 0.01, offsetMs: 10_000 } as const;

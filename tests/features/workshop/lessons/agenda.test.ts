@@ -16,6 +16,7 @@ import {
   type CustomQuestion,
   type SlideItem,
 } from '#features/workshop/lessons/agenda/agenda.ts';
+import { experimentItemOf } from '#features/workshop/lessons/agenda/experiments.ts';
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import {
   LessonRunner,
@@ -274,6 +275,12 @@ describe('choosing', () => {
       const found = searchCatalog(lessonCatalog, subject).flatMap(({ entries }) => entries);
       expect(found.map(({ item }) => item)).toContainEqual(lesson(id));
     }
+  });
+
+  test('the handout has the prediction of a lie in groups, and its answer only for the lecturer', () => {
+    const item = experimentItemOf('raft-liar');
+    expect(handoutQuestions(item, true)).toMatchObject([{ right: 1 }]);
+    expect(handoutQuestions(item, false)).toMatchObject([{ right: null, why: '' }]);
   });
 
   test('the handout for students has no answer and no letter of a role in braces', () => {

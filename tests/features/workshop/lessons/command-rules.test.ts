@@ -1,5 +1,8 @@
 /** A lecturer's presses against the real lesson runner: what a second press, a late one and *Back* can do. */
 import { describe, expect, test } from 'vitest';
+import { lessonFromItem } from '#features/workshop/lessons/agenda/agenda-lesson.ts';
+import type { ExperimentName } from '#runtime/hall/experiment-messages.ts';
+import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import type { StepCommand } from '#features/workshop/lessons/runner/commands.ts';
 import {
@@ -31,6 +34,22 @@ const asking = initialLessonRun(twoAreLeftLesson, [], 0);
 const version = { commands: 7, page: 'a page' };
 const inPhase = (phase: LessonRun['phase'], turn = 1): LessonRun => ({ ...asking, phase, turn });
 
+const runnerOf = (lesson: Lesson, run: LessonRun) =>
+  new LessonRunner(
+    lesson,
+    run,
+    () => ({
+      voters: new Set([replicaIdOfNumber(0), replicaIdOfNumber(1)]),
+      areVotersKnown: true,
+      present: [],
+      convicted: [],
+      wiped: [],
+      isForked: false,
+      now: 0,
+    }),
+    { ballots: new Ballots(), isByName: () => false },
+  );
+
 function press(
   type: StepCommand,
   change: Partial<LecturerCommandContext>,
@@ -40,6 +59,8 @@ function press(
     isOn: true,
     isBusy: false,
     isSplit: false,
+    isGathering: false,
+    isUnderWay: false,
     isPrepared: false,
     earlier: null,
     hasPageBefore: true,
@@ -81,20 +102,7 @@ describe('a press', () => {
   });
 
   test('closes a vote only after a while, and not an empty one', () => {
-    const runner = new LessonRunner(
-      twoAreLeftLesson,
-      asking,
-      () => ({
-        voters: new Set([replicaIdOfNumber(0), replicaIdOfNumber(1)]),
-        areVotersKnown: true,
-        present: [],
-        convicted: [],
-        wiped: [],
-        isForked: false,
-        now: 0,
-      }),
-      { ballots: new Ballots(), isByName: () => false },
-    );
+    const runner = runnerOf(twoAreLeftLesson, asking);
     runner.startCountdown();
     expect(press('next', { progress: runner.progress })).toBe('unanswered');
     runner.onVote(replicaIdOfNumber(0), { turn: asking.turn, answer: 0 });
@@ -108,6 +116,48 @@ describe('a press', () => {
     expect(press('next', { run })).toBe('running');
     expect(press('skip', { run })).toBeNull();
     expect(press('next', { run, progress: { ...emptyLessonProgress, isSlow: true } })).toBeNull();
+  });
+});
+
+describe('an experiment', () => {
+  function runOf(
+    experiment: ExperimentName | null,
+    phase: LessonRun['phase'] = 'verdict',
+  ): LessonRun {
+    const free = { type: 'groups', protocol: 'raft', instruction: '', title: 'Groups' } as const;
+    const item = experiment ? { ...free, experiment } : free;
+    const lesson = lessonFromItem('groups/1', item);
+    const { run } = runnerOf(lesson, initialLessonRun(lesson, [], 0));
+    return { ...run, item, phase };
+  }
+  const acceptedIn = (context: Partial<LecturerCommandContext>) =>
+    (['next', 'skip', 'tryAgain'] as const).filter((type) => press(type, context) === null);
+  const running = [runOf('leader-crash'), runOf('raft-liar', 'voted')];
+
+  test.each(running)('$item.experiment makes Next wait for the groups, but not Skip', (run) => {
+    const underWay = { run, isSplit: true, isUnderWay: true };
+    expect(press('next', underWay)).toBe('underWay');
+    expect(acceptedIn(underWay)).toEqual(['skip', 'tryAgain']);
+    expect(press('back', underWay)).toBeNull();
+  });
+
+  test.each(running)('$item.experiment can be tried again once its clusters run', (run) => {
+    expect(acceptedIn({ run, isSplit: true })).toEqual(['next', 'tryAgain']);
+    expect(acceptedIn({ run, isSplit: true, isGathering: true })).toEqual(['next']);
+    expect(acceptedIn({ run })).toEqual(['next', 'skip']);
+  });
+
+  test.each(['result', 'verdict'] as const)(
+    'with a lie can be tried again from its %s',
+    (phase) => {
+      expect(acceptedIn({ run: runOf('pbft-liar', phase) })).toEqual(['next', 'tryAgain']);
+    },
+  );
+
+  test('is not tried again by a second press, and free play has no tries', () => {
+    const again = { run: runOf('leader-crash'), isSplit: true };
+    expect(press('tryAgain', { ...again, pageAgeMs: 1_000 })).toBe('early');
+    expect(acceptedIn({ run: runOf(null), isSplit: true })).toEqual(['next']);
   });
 });
 

@@ -1,37 +1,66 @@
+/** What the last slide says about the experiments. */
+import * as v from 'valibot';
 import { expect, test } from 'vitest';
+import { shortWorkshop } from '#features/workshop/lessons/content/index.ts';
+import { lessonRecordSchema } from '#features/workshop/lessons/messages.ts';
 import {
   describeFinding,
   withGroupRecord,
   workshopSummaryOf,
 } from '#features/workshop/lessons/summary.ts';
-import type { GroupResult } from '#runtime/hall/group-messages.ts';
+import {
+  experimentNames,
+  type ExperimentName,
+  type ExperimentResult,
+} from '#runtime/hall/experiment-messages.ts';
 
-const raft: GroupResult = {
-  protocol: 'Raft',
-  clusters: 20,
-  replacedLeader: 19,
-  lostQuorum: 0,
-  withLiar: 18,
-  broken: 17,
-  convicted: 0,
-  beyondTolerance: { clusters: 0, broken: 0 },
-};
+const resultOf = (
+  experiment: ExperimentName,
+  withEffect: number,
+  clusters: number,
+  apart = { clusters: 0, broken: 0 },
+): ExperimentResult => ({ count: { experiment, withEffect, clusters, apart }, example: null });
 
-test('the last slide counts only what groups have tried, and each group once', () => {
-  const beyondTolerance = { clusters: 2, broken: 1 };
-  const pbft = {
-    ...raft,
-    protocol: 'PBFT',
-    clusters: 18,
-    replacedLeader: 1,
-    broken: 0,
-    beyondTolerance,
-  };
-  const past = withGroupRecord(withGroupRecord([], [raft]), [raft, pbft]);
-  expect(workshopSummaryOf(past, null).findings.map(describeFinding)).toEqual([
+const sentencesOf = (past: ReturnType<typeof withGroupRecord>) =>
+  workshopSummaryOf(past, null).findings.map(describeFinding);
+
+test('three sentences to take home come first, each with its newest count', () => {
+  const first = withGroupRecord([], [resultOf('raft-liar', 1, 2)], shortWorkshop);
+  const results = [
+    resultOf('leader-crash', 19, 20),
+    resultOf('lost-quorum', 1, 1),
+    resultOf('pbft-conspiracy', 20, 20),
+    resultOf('pbft-liar', 0, 18, { clusters: 2, broken: 1 }),
+    resultOf('raft-liar', 17, 18),
+  ];
+  expect(sentencesOf(withGroupRecord(first, results, shortWorkshop))).toEqual([
+    'One liar breaks Raft. 17 of 18 Raft clusters broke when a replica lied.',
+    'One liar does not break PBFT. 0 of 18 PBFT clusters broke when a replica lied. Not counted: 2 clusters had further liars, and 1 broke.',
+    'Too many liars break PBFT too. 20 of 20 PBFT clusters broke when too many lied.',
     '19 of 20 Raft clusters replaced a crashed leader.',
-    '17 of 18 Raft clusters broke when a replica lied.',
-    '0 of 18 PBFT clusters broke when a replica lied.',
-    '1 of 2 PBFT clusters broke when too many lied.',
+    '1 of 1 Raft cluster stopped without a quorum.',
   ]);
+});
+
+test('an experiment without a result says so, also if it was skipped', () => {
+  const results = [resultOf('pbft-liar', 0, 0, { clusters: 1, broken: 1 })];
+  const sentences = sentencesOf(withGroupRecord([], results, shortWorkshop));
+  expect(sentences).toHaveLength(experimentNames.length);
+  expect(sentences.slice(0, 2)).toEqual([
+    'One liar breaks Raft. No group has a result for “Raft, one liar”.',
+    'One liar does not break PBFT. No group has a result for “PBFT, one liar”. Not counted: 1 cluster had further liars, and broke.',
+  ]);
+});
+
+test('only experiments that were planned or begun are named, and none before the first', () => {
+  expect(sentencesOf(withGroupRecord([], [resultOf('lost-quorum', 2, 2)], null))).toHaveLength(1);
+  expect(withGroupRecord([], [], shortWorkshop)).toEqual([]);
+});
+
+test('the longest record of the groups fits its schema', () => {
+  const results = experimentNames.map((name) =>
+    resultOf(name, 32, 32, { clusters: 32, broken: 32 }),
+  );
+  const [record] = withGroupRecord([], results, shortWorkshop);
+  expect(v.safeParse(lessonRecordSchema, record).issues).toBeUndefined();
 });

@@ -9,6 +9,7 @@ import { demoFuzzActions } from './demo.ts';
 import { demoGuestFuzzActions } from './demo-guests.ts';
 import { deviceFuzzActions } from './devices.ts';
 import { dockFuzzActions } from './dock.ts';
+import { experimentFuzzActions } from './experiments.ts';
 import { facilitatorFuzzActions } from './facilitator.ts';
 import { groupFuzzActions } from './groups.ts';
 import { scriptFuzzActions } from './script.ts';
@@ -33,12 +34,20 @@ const drawn = {
   ...scriptFuzzActions,
 };
 
-const all = { ...drawn, ...demoFuzzActions, ...dockFuzzActions, ...demoGuestFuzzActions };
+const all = {
+  ...drawn,
+  ...demoFuzzActions,
+  ...dockFuzzActions,
+  ...demoGuestFuzzActions,
+  ...experimentFuzzActions,
+};
 
 export type FuzzActionName = keyof typeof all;
 export const fuzzActions: Readonly<Record<FuzzActionName, FuzzAction>> = all;
 /** Those that seeds draw in any room. */
 export const fuzzActionNames = Object.keys(drawn) as FuzzActionName[];
 export const groupActionNames = Object.keys(groupFuzzActions) as FuzzActionName[];
+/** Those that only some rooms with groups have. */
+export const experimentActionNames = Object.keys(experimentFuzzActions) as FuzzActionName[];
 /** Those that only a room with a script has. */
 export const scriptActionNames = Object.keys(scriptFuzzActions) as FuzzActionName[];

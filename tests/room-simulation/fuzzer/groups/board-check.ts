@@ -7,10 +7,13 @@ import type { Person } from '../../person.ts';
 import { RoomFailure, type SimulatedRoom } from '../../simulated-room.ts';
 import { deadlines, startProbe } from '../headline-check.ts';
 import type { FuzzOracle } from '../oracle.ts';
+import { falseOutcomeIn } from './false-outcome.ts';
 import { TrueGroup } from './true-group.ts';
 
 /** Time to replace dead connections and a first member, and then to commit, in ms. */
 const boardMsMax = 90_000;
+/** Time for all groups to do an experiment in which nobody presses, in ms. The lecturer waits no longer. */
+const experimentMsMax = 180_000;
 /** Pages have loaded, and the last press has reached them, in ms. */
 const loadMs = 2_000;
 
@@ -48,7 +51,24 @@ export class BoardCheck {
     await this.#expectTruth([room.founder]);
   }
 
-  /** The same. Then the founder heals all groups, everybody comes back, and the groups must commit. */
+  /** The same. Then nobody presses anything, and yet each group with a person who is awake must get a true outcome. */
+  async runExperiment(): Promise<void> {
+    const room = this.#room;
+    const isWaiting = ({ groups }: Person): boolean => {
+      const { place, experiment } = groups ?? {};
+      const keys = this.#oracle.script?.keys ?? [];
+      const hasKey = place?.members.some(({ id }) => keys.some((key) => key.id === id));
+      return Boolean(place && experiment && !experiment.trial?.outcome && !hasKey);
+    };
+    await this.runWithFaults();
+    await room.until(experimentMsMax, () => !this.#awake.some(isWaiting));
+    const late = this.#awake.find(isWaiting);
+    if (late)
+      throw new RoomFailure('no outcome', `${late.name} has ${JSON.stringify(late.groups)}`);
+    await this.runWithFaults();
+  }
+
+  /** As {@link runWithFaults}. Then the founder heals all groups, everybody comes back, and the groups must commit. */
   async run(): Promise<void> {
     await this.runWithFaults();
     if (this.#isWhole) return;
@@ -156,8 +176,14 @@ export class BoardCheck {
     if (faulty && this.#isHealed) return `${faulty.name ?? 'a bot'} still has a fault`;
     const isBroken = isBrokenGroup(picture);
     if (isBroken && this.#isHealed) return 'it was healed';
-    // The next epoch needs a cluster that commits.
-    if (unseated[0] && !faulty && !isBroken) return `${unseated[0].name} has no seat`;
+    const { name, trial } = awake[0].groups?.experiment ?? {};
+    // The next epoch needs a cluster that commits, and waits for the outcome of an experiment.
+    const keepsSeats = Boolean(faulty) || isBroken || Boolean(trial?.deal && !trial.outcome);
+    if (unseated[0] && !keepsSeats) return `${unseated[0].name} has no seat`;
+    if (Boolean(picture.isDone) !== Boolean(trial?.outcome)) return 'its phones disagree';
+    const falseOutcome =
+      name && trial && falseOutcomeIn(trial, name, group, this.#oracle.histories);
+    if (falseOutcome) return `its trial is ${JSON.stringify(trial)}, and ${falseOutcome}`;
     const difference = group.differenceFrom(picture);
     if (difference !== null || isBroken) return difference;
     if (this.#isHealed && picture.state !== 'commits') return 'it was healed';

@@ -11,11 +11,16 @@ export class CoreHistories {
   /** By cluster and position. */
   readonly #versions = new Map<string, Map<string, Version[]>>();
 
+  /** By cluster: all who have led it. */
+  readonly #leaders = new Map<string, Set<MemberId>>();
+
   /** The clusters in which a core has stopped voting. */
   readonly stopped = new Set<string>();
 
   add({ id, cluster, summary, executedAt, read }: InspectedReplica): void {
     if (summary.assumptionBroken) this.stopped.add(cluster);
+    if (summary.role === 'leader')
+      this.#leaders.set(cluster, new Set(this.#leaders.get(cluster)).add(id));
     const positions = this.#versions.get(cluster) ?? new Map<string, Version[]>();
     this.#versions.set(cluster, positions);
     const note = (position: string, text: string): void => {
@@ -29,6 +34,10 @@ export class CoreHistories {
         note(`entry ${index}`, canonicalJson(batch.command ?? null));
     }
     if (executedAt > 0) note(`store ${executedAt}`, read(lunchKey) ?? '');
+  }
+
+  leadersOf(cluster: string): readonly MemberId[] {
+    return [...(this.#leaders.get(cluster) ?? [])];
   }
 
   /** Whether two versions of one position exist. With `among`, only these replicas count. */

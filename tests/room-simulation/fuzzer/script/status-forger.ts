@@ -101,12 +101,14 @@ export class StatusForger {
       leader: seats.length - 1,
       commits: this.#random.chance(500),
       lies: true,
+      says: seat % 2,
     }));
     const id = real?.setting.cluster ?? 'f'.repeat(16);
     const harm = this.#random.pick(['forked', 'stopped', null] as const);
+    const told = { words: [0, 1], as: 'proposals' } as const;
     return {
       code: place.code,
-      cluster: { id, seats, replicas, convicted, liars: seats.length, harm, isNext: false },
+      cluster: { id, seats, replicas, convicted, liars: seats.length, harm, isNext: false, told },
     };
   }
 }

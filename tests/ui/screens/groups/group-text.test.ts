@@ -1,16 +1,7 @@
 /** The sentences of a split room. */
 import { expect, test } from 'vitest';
-import type {
-  GroupBoard,
-  GroupPicture,
-  GroupPlace,
-  GroupResult,
-} from '#runtime/hall/group-messages.ts';
-import {
-  describeGroupBoard,
-  describeGroupPicture,
-  describeGroupResult,
-} from '#ui/screens/groups/board-text.ts';
+import type { GroupBoard, GroupPicture, GroupPlace } from '#runtime/hall/group-messages.ts';
+import { describeGroupBoard, describeGroupPicture } from '#ui/screens/groups/board-text.ts';
 import { describeGroupRequest, describeGroupWait } from '#ui/screens/groups/place-text.ts';
 import { describeGroupSizes } from '#ui/screens/groups/split-text.ts';
 
@@ -28,6 +19,21 @@ test.each<[string, Partial<GroupBoard>]>([
     { verb: 'decide', groups: [group, ...many(1, 'stalled')] },
   ],
   ['1 of 1 cluster commits. 2 people find all groups full.', { groups: [group], unplaced: 2 }],
+  [
+    '9 of 12 done.',
+    {
+      groups: many(12, 'forked'),
+      counts: [
+        {
+          experiment: 'raft-liar',
+          clusters: 12,
+          withEffect: 12,
+          apart: { clusters: 0, broken: 0 },
+        },
+        { experiment: 'pbft-liar', clusters: 8, withEffect: 0, apart: { clusters: 1, broken: 1 } },
+      ],
+    },
+  ],
   ['Nobody is in a group yet.', {}],
 ])('the wall says: %s', (sentence, changes) => {
   const board: GroupBoard = {
@@ -36,43 +42,10 @@ test.each<[string, Partial<GroupBoard>]>([
     groups: [],
     isGathering: false,
     unplaced: 0,
-    results: [],
+    counts: [],
     ...changes,
   };
   expect(describeGroupBoard({ board, isCoordinatorHere: true })).toBe(sentence);
-});
-
-test.each<[string, Partial<GroupResult>]>([
-  [
-    'Raft: a lie broke 17 of 20 clusters. 2 clusters had no liar.',
-    { protocol: 'Raft', withLiar: 18, broken: 17 },
-  ],
-  ['PBFT: a lie broke none of 20 clusters. 20 liars are convicted.', { convicted: 20 }],
-  [
-    'PBFT: a lie broke none of 20 clusters. 2 other clusters had more liars than PBFT tolerates, and 1 of them broke.',
-    { beyondTolerance: { clusters: 2, broken: 1 } },
-  ],
-  ['PBFT: nobody has lied yet.', { withLiar: 0 }],
-  [
-    'Raft: a lie broke 1 of 20 clusters. 19 clusters had no liar. 18 of 20 clusters replaced a crashed leader.',
-    { protocol: 'Raft', withLiar: 1, broken: 1, replacedLeader: 18 },
-  ],
-  [
-    'PBFT: 3 of 20 clusters stopped after too many crashes. 19 of 20 clusters replaced a crashed leader.',
-    { withLiar: 0, replacedLeader: 19, lostQuorum: 3 },
-  ],
-])('the result says: %s', (text, changes) => {
-  const usual = {
-    protocol: 'PBFT',
-    replacedLeader: 0,
-    lostQuorum: 0,
-    clusters: 20,
-    withLiar: 20,
-    broken: 0,
-    convicted: 0,
-  };
-  const result = { ...usual, beyondTolerance: { clusters: 0, broken: 0 }, ...changes };
-  expect(describeGroupResult(result).join(' ')).toBe(text);
 });
 
 test('a wall without a board says why', () => {

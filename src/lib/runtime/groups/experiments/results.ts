@@ -55,8 +55,10 @@ function exampleAmong(trials: readonly Trial[], isEffectUsual: boolean): ToldLie
 /** Each member reports its own copy, and may lie. So the words must fit the outcome, which most members confirm (T4). */
 function isCredible({ seats }: ToldLie, isBroken: boolean): boolean {
   const speaking = seats.filter(({ says }) => says !== null);
+  // Only the first word can get a quorum without a fork.
+  if (!isBroken) return speaking.every(({ says }) => says === 0);
   const differ = new Set(speaking.map(({ says }) => says)).size > 1;
-  return isBroken ? differ && speaking.every(({ told, says }) => told === says) : !differ;
+  return differ && speaking.every(({ told, says }) => told === says);
 }
 
 /** The counts of the experiments with the same kind of fault as `experiment`, in the order of the workshop. */

@@ -103,7 +103,8 @@ function advanceCrashes(trial: DealtTrial, scene: TrialScene): Trial | 'stuck' {
   const hasEffect = wantsCrash ? hasStopped : newLeader !== null;
   if (hasEffect) return { ...trial, deal: { ...deal, actor: null }, outcome: outcomeWith(true) };
   if (newLeader !== null || !isOverdue('unclear', scene)) return { ...trial, deal };
-  if (wantsCrash || seats.some(isAway)) return 'stuck';
+  // If the others still commit under the crashed leader, its report is false (T4).
+  if (wantsCrash || state === 'commits' || seats.some(isAway)) return 'stuck';
   return { ...trial, deal, outcome: outcomeWith(false) };
 }
 

@@ -50,7 +50,7 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   announcedWanted: { from: all, kB: 0.4, rate: [100, 40], travels: 'link' },
 
   // Messages about groups. Tabs and the coordinator tick twice a second. An assignment may include the board.
-  groupStatus: { from: all, kB: 1.2, rate: [8, 10], travels: 'link' },
+  groupStatus: { from: all, kB: 1.3, rate: [8, 10], travels: 'link' },
   groupAssignment: { from: facilitators, kB: 60, rate: [4, 240], travels: 'link' },
   groupTable: { from: facilitators, kB: 180, rate: [8, 750], travels: 'link' },
   groupAnew: { from: facilitators, kB: 0.1, rate: [8, 1], travels: 'link' },

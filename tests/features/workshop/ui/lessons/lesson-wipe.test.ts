@@ -83,7 +83,12 @@ async function isWiped(
     setSecret: () => undefined,
     listen: (listener: (event: unknown) => void) => listeners.push(listener),
   };
-  const quiet = { emit: () => undefined, declare: () => undefined, onAction: () => undefined };
+  const quiet = {
+    emit: () => undefined,
+    declare: () => undefined,
+    onAction: () => undefined,
+    isInExperiment: () => false,
+  };
   const controls = new MemberReplicaControls(session as unknown as RoomSession, quiet);
   Object.assign(session, { controls });
   const screen = { session, applications: { follow: () => undefined } } as unknown as RoomScreen;

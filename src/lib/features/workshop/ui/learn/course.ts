@@ -4,8 +4,8 @@ import { copyAndRepairLesson } from '#features/workshop/lessons/content/crashes/
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { oneLiarLesson } from '#features/workshop/lessons/content/byzantine/one-liar.ts';
 import { oneListLesson } from '#features/workshop/lessons/content/basics/one-list.ts';
-import { trustNobodyLesson } from '#features/workshop/lessons/content/byzantine/trust-nobody.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { twoLedgersLesson } from '#features/workshop/lessons/content/byzantine/two-ledgers.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 
 /** The lessons of the short workshop, as one person plays it. */
@@ -14,7 +14,7 @@ export const shortPathLessons = [
   whoTakesOverLesson,
   twoAreLeftLesson,
   oneLiarLesson,
-  trustNobodyLesson,
+  twoLedgersLesson,
 ] as const;
 
 export const isOnShortPath = (lesson: Lesson): boolean => shortPathLessons.includes(lesson);

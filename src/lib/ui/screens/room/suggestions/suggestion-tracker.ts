@@ -4,7 +4,7 @@ import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { demos } from '#ui/screens/entry/demos.ts';
 import {
   type DemoView,
-  experiments,
+  demoExperiments,
   experimentsIn,
   type Suggestion,
   suggestionOf,
@@ -19,7 +19,7 @@ const lieMsMax = 20_000;
 
 const recordSchema = v.object({
   code: v.string(),
-  tried: v.array(v.picklist(experiments)),
+  tried: v.array(v.picklist(demoExperiments)),
   isClosed: v.boolean(),
 });
 type DemoRecord = v.InferOutput<typeof recordSchema>;

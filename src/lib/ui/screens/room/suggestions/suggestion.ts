@@ -14,8 +14,15 @@ import { isLeading, isSeatAlive, type SeatView } from '#ui/cluster/model/seat-vi
 import type { RoomActions, RoomView } from '../room-view.ts';
 
 /** What a visitor can have seen: `fork` is the harm of a lie without signatures, and `conviction` the proof of one. */
-export const experiments = ['write', 'crash', 'partition', 'fork', 'conviction', 'phone'] as const;
-export type Experiment = (typeof experiments)[number];
+export const demoExperiments = [
+  'write',
+  'crash',
+  'partition',
+  'fork',
+  'conviction',
+  'phone',
+] as const;
+export type Experiment = (typeof demoExperiments)[number];
 
 export type DemoView = Pick<
   RoomView,
@@ -59,7 +66,7 @@ export function experimentsIn(view: DemoView): readonly Experiment[] {
     conviction: lieResultIn(view) === 'conviction',
     phone: view.guests.some(({ state }) => state === 'seated'),
   };
-  return experiments.filter((experiment) => isShown[experiment]);
+  return demoExperiments.filter((experiment) => isShown[experiment]);
 }
 
 /** `null` if nothing is left to try. */

@@ -1,5 +1,6 @@
 /** The questions of a handout. */
 import type { AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
+import { experimentLessons } from '#features/workshop/lessons/agenda/experiments.ts';
 import { lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 
 export interface HandoutQuestion {
@@ -18,7 +19,10 @@ export function handoutQuestions(
   item: AgendaItem,
   hasAnswers: boolean,
 ): readonly HandoutQuestion[] {
-  const asked = (lessonOfItem(item)?.steps ?? []).flatMap(({ ask }): HandoutQuestion | [] => {
+  const experiment =
+    item.type === 'groups' && item.experiment && experimentLessons[item.experiment];
+  const steps = experiment ? [experiment] : (lessonOfItem(item)?.steps ?? []);
+  const asked = steps.flatMap(({ ask }): HandoutQuestion | [] => {
     if (!ask) return [];
     const choices = 'answers' in ask ? ask : { answers: [], right: null };
     const text = withRoleLetters(`${ask.given} ${ask.text}`);

@@ -271,6 +271,18 @@ const actsBesideGroups: readonly FuzzActionName[] = [
   ...Array<FuzzActionName>(8).fill('split'),
 ];
 
+const actsDuringExperiment: readonly FuzzActionName[] = [
+  'play a role',
+  'play a role',
+  'choose the words',
+  'crash',
+  'sleep',
+  'reload',
+  'reload',
+  'offline',
+  'latecomer',
+];
+
 /** What a room with groups does between its opening and its split. */
 function actsBeforeSplit(random: SeededRandom, opening: readonly FuzzActionName[]) {
   const perMille = [
@@ -331,7 +343,13 @@ export function* fuzzStepsOfSeed(
     }
     const often = groupActionNames.flatMap((name) => [name, name, name]);
     bag.push(...weighted(often).filter(isAllowed), ...asTheme(actsBesideGroups).filter(isAllowed));
-    if (hasExperiments) bag.push(...asTheme(weighted(experimentActionNames)));
+    if (hasExperiments) {
+      bag.push(...asTheme(weighted(experimentActionNames)));
+      // Most acts of a facilitator end an experiment, so the first one meets only a few.
+      for (let left = random.between(0, 4); left > 0; left--)
+        yield stepOf(random.pick(actsDuringExperiment));
+      yield stepOf('wait for the groups');
+    }
   }
   for (;;) yield stepOf(random.pick(bag));
 }

@@ -61,6 +61,7 @@ export class BoardCheck {
       return Boolean(place && experiment && !experiment.trial?.outcome && !hasKey);
     };
     await this.runWithFaults();
+    if (!this.#awake.some(isWaiting)) return;
     await room.until(experimentMsMax, () => !this.#awake.some(isWaiting));
     const late = this.#awake.find(isWaiting);
     if (late)
@@ -68,9 +69,9 @@ export class BoardCheck {
     await this.runWithFaults();
   }
 
-  /** As {@link runWithFaults}. Then the founder heals all groups, everybody comes back, and the groups must commit. */
+  /** The same. Then the founder heals all groups, everybody comes back, and the groups must commit. */
   async run(): Promise<void> {
-    await this.runWithFaults();
+    await this.runExperiment();
     if (this.#isWhole) return;
     void this.#room.facilitatorActions.healGroups();
     this.#isHealed = true;

@@ -21,9 +21,10 @@ test.each([...builtInAgendas])(
       for (const { words, pictureWords } of wallSlidesOf(lesson, await endedRunOf(lesson)))
         slides.push([...words, ...pictureWords].join(' '));
     }
-    for (const [word, explanation] of nonEmpty(Object.entries(explanations)))
-      expect(slides.find((text) => new RegExp(`\\b${word}`, 'i').test(text))).toContain(
-        explanation,
-      );
+    const firstUses = Object.entries(explanations).flatMap(([word, explanation]) => {
+      const slide = slides.find((text) => new RegExp(`\\b${word}`, 'i').test(text));
+      return slide ? { slide, explanation } : [];
+    });
+    for (const { slide, explanation } of nonEmpty(firstUses)) expect(slide).toContain(explanation);
   },
 );

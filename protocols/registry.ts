@@ -15,7 +15,9 @@ import { honeyBadger } from './honeybadger/protocol.ts';
 import { noConsensus } from './noconsensus/protocol.ts';
 import { ownRoomOutline } from './own/room-outline.ts';
 import { fastPaxos, multiPaxos, paxos } from './paxos/protocol.ts';
+import { pbftLie } from './pbft/faults/lie-ids.ts';
 import { pbft } from './pbft/protocol.ts';
+import { raftLie } from './raft/faults/lie-ids.ts';
 import { raft } from './raft/protocol.ts';
 import { tendermint } from './tendermint/protocol.ts';
 import { vr } from './vr/protocol.ts';
@@ -165,3 +167,9 @@ export function familyOf(name: RoomProtocolName): ProtocolFamily<RoomProtocolNam
 export function familyOf(name: RoomProtocolName): ProtocolFamily<RoomProtocolName> | undefined {
   return roomFamilies.find(({ forms }) => forms.some((form) => form.name === name));
 }
+
+/** The ids of the lies that the experiments of groups deal out. */
+export const dealtLies = {
+  twoWords: { raft: raftLie.twoWords, pbft: pbftLie.twoWords },
+  voteForBoth: pbftLie.voteForBoth,
+} as const;

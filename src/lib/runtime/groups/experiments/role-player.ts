@@ -1,6 +1,5 @@
 /** Plays the roles that an experiment has dealt to the replicas of this tab: at a press, or when the time is up. */
-import { pbftLie } from '#protocols/pbft/faults/lie-ids.ts';
-import { raftLie } from '#protocols/raft/faults/lie-ids.ts';
+import { dealtLies } from '#protocols/registry.ts';
 import type { Behaviour, LieWords } from '#protocols/shared/checking/behaviour.ts';
 import { offeredWords } from '#runtime/controls/sample-commands.ts';
 import {
@@ -36,17 +35,17 @@ interface Turn {
 }
 
 const votingForBoth = (accomplices: readonly number[]): Behaviour => ({
-  what: pbftLie.voteForBoth,
+  what: dealtLies.voteForBoth,
   to: null,
   with: [...accomplices],
   when: null,
 });
 
 function liesOfLeader(experiment: ExperimentName, deal: Deal, pair: WordPair): Behaviour[] {
-  const { twoWords } = experiments[experiment].protocol === 'raft' ? raftLie : pbftLie;
+  const what = dealtLies.twoWords[experiments[experiment].protocol];
   const words = pair.map((index) => offeredWords[index]) as LieWords;
   const accomplices = [...deal.accomplices];
-  const lie = { what: twoWords, to: [...deal.victims], with: accomplices, when: null, words };
+  const lie = { what, to: [...deal.victims], with: accomplices, when: null, words };
   return accomplices.length > 0 ? [lie, votingForBoth(accomplices)] : [lie];
 }
 

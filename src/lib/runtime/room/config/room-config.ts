@@ -359,7 +359,8 @@ async function rosterKeysProblem(
 /** Extracts the settings that all groups must follow from the big room's config; `null` unless the room is split. */
 export function groupOrderOf({ split, lies, recorded, moderation }: RoomConfig): GroupOrder | null {
   if (!split) return null;
-  const { protocol: _protocol, isGathering: _isGathering, ...order } = split;
-  const needsLies = isLieExperiment(split.experiment);
+  const { id, instruction, heals, experiment, tries } = split;
+  const order = { id, instruction, heals, tries, ...(experiment && { experiment }) };
+  const needsLies = isLieExperiment(experiment);
   return { ...order, lies: lies || needsLies, recorded, hidden: moderation.hidden };
 }

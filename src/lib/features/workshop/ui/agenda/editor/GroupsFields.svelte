@@ -31,7 +31,8 @@
   >
     <option value="">Free play</option>
     {#each experimentNames as name (name)}
-      <option value={name}><Text value="Experiment: {experimentTexts[name].title}" /></option>
+      {@const label = `Experiment: ${experimentTexts[name].title}`}
+      {#key label}<option value={name}>{label}</option>{/key}
     {/each}
   </select>
 </div>

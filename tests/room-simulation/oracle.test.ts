@@ -196,8 +196,9 @@ describe('the board of a group whose person has crashed the replica', () => {
           const { report } = GroupReporter.prototype;
           vi.spyOn(GroupReporter.prototype, 'report').mockImplementation(function (
             this: GroupReporter,
+            player,
           ) {
-            const { code, cluster } = report.call(this);
+            const { code, cluster } = report.call(this, player);
             return { code, cluster: cluster && fault(cluster) };
           });
           await expect(new BoardCheck(room, oracle).runWithFaults()).rejects.toThrow(message);

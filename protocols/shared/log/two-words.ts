@@ -16,6 +16,9 @@ export const logProbe = (): ReadIndex => ({
   read: 'index',
 });
 
+/** For how many advances of its log a follower waits for a pause in the writes. */
+const advancesMax = 8;
+
 /** What a follower does, since only a leader may send entries. */
 export interface Takeover<M, N> {
   /** Whether these messages tell the words. Otherwise they only help the liar to become the leader. */
@@ -25,7 +28,8 @@ export interface Takeover<M, N> {
 
 /**
  * A leader orders the first write, and its victims find the second in that entry. A follower tries one `takeover`. It
- * waits until it hears its leader and has executed its whole log: then it knows the next free index.
+ * waits until it hears its leader and has executed its whole log: then it knows the next free index. While people
+ * write all the time, that may never happen, so it waits only for a few commits.
  */
 export function tellWordsInLog<M extends { readonly type: string }, N>(
   writes: TwoWrites,
@@ -35,8 +39,11 @@ export function tellWordsInLog<M extends { readonly type: string }, N>(
   const { first } = writes;
   let hasWritten = false;
   let mayTakeOver = true;
+  let advances = 0;
   return (event, step) => {
+    const { lastApplied } = state;
     const effects = [...step(event)];
+    if (state.lastApplied > lastApplied) advances++;
     const isLeader = state.role.name === 'leader';
     if (isLeader && !hasWritten) {
       hasWritten = true;
@@ -45,7 +52,8 @@ export function tellWordsInLog<M extends { readonly type: string }, N>(
     // A leader that is replaced before it has executed its write starts again, as a follower.
     if (effects.some((effect) => isAnswerTo(first, effect))) mayTakeOver = false;
     const hearsLeader = !isLeader && event.type === 'receive' && event.from === state.leaderId;
-    if (mayTakeOver && hearsLeader && state.lastApplied === lastIndexOf(state.log)) {
+    const isTime = state.lastApplied === lastIndexOf(state.log) || advances >= advancesMax;
+    if (mayTakeOver && hearsLeader && isTime) {
       mayTakeOver = false;
       hasWritten ||= takeover.tellsWords;
       effects.push(...takeover.messages());

@@ -4,7 +4,7 @@ import { expect } from './expect.ts';
 import { buttonNamed, press, setKeepWriting } from './room.ts';
 import { pressInSlideMenu } from './slide-foot.ts';
 
-/** A lesson or a scenario by its title, an own question, or an own sentence. `right` counts from 0. */
+/** A lesson, a scenario or an experiment by its title, an own question, or an own sentence. `right` counts from 0. */
 export type AgendaItemSpec = { readonly note?: string } & (
   | { readonly lesson: string }
   | { readonly scenario: string }
@@ -15,6 +15,7 @@ export type AgendaItemSpec = { readonly note?: string } & (
       readonly why?: string;
     }
   | { readonly sentence: string }
+  | { readonly experiment: string }
 );
 
 export const agendaItems = (page: Page): Locator =>
@@ -36,7 +37,13 @@ async function add(page: Page, item: AgendaItemSpec): Promise<void> {
   const field = (name: string) => agendaItems(page).last().getByRole('textbox', { name });
   if ('lesson' in item) await choose(page, 'Add lessons', item.lesson);
   else if ('scenario' in item) await choose(page, 'Add scenarios', item.scenario);
-  else if ('sentence' in item) {
+  else if ('experiment' in item) {
+    await press(buttonNamed(page, 'Add groups'));
+    await agendaItems(page)
+      .last()
+      .getByLabel('Task')
+      .selectOption(`Experiment: ${item.experiment}`);
+  } else if ('sentence' in item) {
     await press(buttonNamed(page, 'Add a sentence'));
     await field('Sentence').fill(item.sentence);
   } else {

@@ -107,7 +107,7 @@ test('each slide after a lie fits a wall and a phone', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await page.emulateMedia({ colorScheme: 'dark' });
   for (const slide of slides) {
-    await show({ ...slide, self: '' });
+    await show({ ...slide, self: 'f'.repeat(32) as MemberId });
     // A phone has smaller text than a wall, and may scroll down.
     const faults = (await illegibleTextsOn(page)).filter((fault) => fault.startsWith('overlap'));
     expect.soft(faults, slide.name).toEqual([]);

@@ -1,4 +1,4 @@
-/** One lecture from the editor to the saved results, with each kind of lesson: plain, with banks, and with a printer. */
+/** One lecture from the editor to the saved results, with each kind of lesson: plain, with banks, with a printer, and an experiment. */
 import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import type { Download, Page } from '@playwright/test';
@@ -7,6 +7,7 @@ import { twoBanksSumLesson } from '#features/workshop/lessons/content/practice/t
 import { whoHasThePrinterLesson } from '#features/workshop/lessons/content/practice/who-has-the-printer.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { makeAgenda, startAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
+import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { buttonNamed, expectGuestKnown, joinRoom, press } from '../helpers/room.ts';
 import { nextButton, pressInSlideMenu, pressNext } from '../helpers/slide-foot.ts';
@@ -36,6 +37,41 @@ async function lead(wall: Page, ben: Page, lesson: Lesson): Promise<void> {
   for (const page of [wall, ben]) await expect(page.getByText(lesson.verdict)).toBeVisible();
 }
 
+const experiment = 'PBFT, several liars';
+
+/** Ben's phone leads a group of bots, and one of them is its accomplice. */
+async function conspire(wall: Page, ben: Page): Promise<void> {
+  await press(ben.getByRole('button', { name: 'They end up with different words.' }));
+  await pressNext(wall, 'Split into groups');
+  await pressNext(wall, 'Start the clusters');
+  const words = ben.getByRole('radiogroup', { name: 'Tell Bot 3' });
+  await press(words.getByText('tacos'));
+  await expect(words.getByRole('radio', { name: 'tacos' })).toBeChecked();
+  await expect(buttonNamed(ben, 'Crash')).toHaveCount(0);
+  await expectAccessible(ben);
+  await press(buttonNamed(ben, 'Tell the lie'));
+  await expect(wall.getByRole('list', { name: 'Our counts' })).toContainText(
+    '1 of 1 cluster broke',
+  );
+  await expectReadableWall(wall);
+  await expect(ben.getByText('Caught: Ben and Bot 1 signed both words.')).toBeVisible();
+
+  await pressNext(wall, 'Bring everybody back');
+  for (const page of [wall, ben]) {
+    const copies = page.getByRole('list', { name: 'Honest replicas' }).getByRole('listitem');
+    await expect(copies).toHaveText([/The copy says soup/, /The copy says tacos/]);
+  }
+  await expectAccessible(ben);
+  await pressNext(wall, 'Next step');
+  await expect(wall.getByText('✓ quorum')).toHaveCount(2);
+  await expectAccessible(wall);
+  await pressNext(wall, 'Next step');
+  await expect(ben.getByRole('heading', { name: 'You were right.' })).toBeVisible();
+  await pressNext(wall, 'Finish');
+  await expect(wall.getByRole('heading', { name: 'Too many liars break PBFT too.' })).toBeVisible();
+  await expectReadableWall(wall);
+}
+
 async function saved(wall: Page, button: string): Promise<Download> {
   const download = wall.waitForEvent('download');
   await press(buttonNamed(wall, button));
@@ -43,15 +79,14 @@ async function saved(wall: Page, button: string): Promise<Download> {
 }
 
 test(
-  'a wall leads an agenda of a classic lesson, two banks and the printer, and saves all their results',
+  'a wall leads an agenda of a classic lesson, two banks, the printer and an experiment, and saves all their results',
   { tag: '@tabs' },
   async ({ page: wall, context }, testInfo) => {
     test.slow();
-    await makeAgenda(
-      wall,
-      'Three kinds',
-      planned.map(({ title }) => ({ lesson: title })),
-    );
+    await makeAgenda(wall, 'Three kinds', [
+      ...planned.map(({ title }) => ({ lesson: title })),
+      { experiment },
+    ]);
     const code = await startRoomWithAgenda(wall);
     const ben = await context.newPage();
     await ben.setViewportSize({ width: 390, height: 844 });
@@ -61,9 +96,9 @@ test(
     await startAgenda(wall);
     for (const [i, lesson] of planned.entries()) {
       await test.step(lesson.title, () => lead(wall, ben, lesson));
-      const following = planned[i + 1];
-      await pressNext(wall, following ? `Next: ${following.title}` : 'Finish');
+      await pressNext(wall, `Next: ${planned[i + 1]?.title ?? experiment}`);
     }
+    await test.step(experiment, () => conspire(wall, ben));
 
     await pressInSlideMenu(wall, 'Results');
     const table = await readFile(

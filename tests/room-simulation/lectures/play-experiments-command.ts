@@ -3,7 +3,7 @@ import { defineSubcommand } from '#cli/program.ts';
 
 export const playExperimentsCommand = () =>
   defineSubcommand('play-experiments', {
-    summary: 'Lets a simulated class play the experiments of the short workshop',
+    summary: 'Plays the workshop’s experiments in a simulated class',
     details:
       'The students have cheap phones on one Wi-Fi. Each count of the wall must be that of the cores, and each group must have the outcome that the workshop teaches.',
     example: 'npm run lab -- play-experiments --students 60 --manner random --seeds 1',

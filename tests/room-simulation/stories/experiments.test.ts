@@ -131,7 +131,7 @@ if (isFullSize) {
           [1, false],
           [conspirators, true],
         ]);
-        expect(outcomes[1]?.liars[0]).not.toBe(outcomes[2]?.liars[0]);
+        expect(present(outcomes[1]).liars[0]).not.toBe(present(outcomes[2]).liars[0]);
       }),
   );
 
@@ -175,7 +175,7 @@ if (isFullSize) {
       await room.pass(2_000);
       victim.comeBack();
       const { outcomes } = await workshop.finishExperiment();
-      expect(liar.groups?.place?.code).not.toBe(code);
+      expect(present(liar.groups?.place).code).not.toBe(code);
       expect(outcomes).toMatchObject([{ hasEffect: true }]);
     }));
 

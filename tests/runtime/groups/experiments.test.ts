@@ -2,6 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { experimentResultOf } from '#runtime/groups/experiments/results.ts';
 import { dealRoles } from '#runtime/groups/experiments/roles.ts';
+import { isOrWasMember } from '#runtime/groups/picture.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { advanceTrial } from '#runtime/groups/experiments/trial.ts';
 import { groupQuorum } from '#runtime/groups/rules.ts';
 import {
@@ -15,17 +17,18 @@ import { present } from '../../setup/present.ts';
 import { committingGroup, replicaReport } from './committing-group.ts';
 
 const words = [2, 0] as const;
-const told = { words, as: 'proposals' } as const;
+const told = words;
 const counted = (hasEffect: boolean) => ({ hasEffect, hasFurtherLiars: false });
 
 /** A group that has its roles. Seat 0 leads. */
 function trying(experiment: ExperimentName, people: number) {
   const members = committingGroup(people, experiments[experiment].protocol);
   const { group, picture, witnesses } = members;
+  const isMember = (id: MemberId) => isOrWasMember(group, id);
   /** @param waitedMs for how long the group has been in its state */
   const advance = (waitedMs = 0) => {
     const scene = { experiment, picture: picture(), witnesses: present(witnesses()) };
-    const trial = advanceTrial(group.trial, { ...scene, waitIn: () => waitedMs });
+    const trial = advanceTrial(group.trial, { ...scene, isMember, waitIn: () => waitedMs });
     if (trial !== 'stuck') group.trial = trial;
     return trial === 'stuck' ? trial : trial.outcome;
   };
@@ -265,6 +268,15 @@ describe('[T4] one member', () => {
     },
   );
 
+  test('cannot put a stranger into the picture, even if all others agree', () => {
+    const { advance, group, say } = trying('raft-liar', 3);
+    const seats = [r(0), r(1), r(9)];
+    for (const seat of [0, 1, 2])
+      say(seat, { seats, replicas: [replicaReport(seat)], liars: 1, harm: 'forked', told });
+    expect(advance(Infinity)).toEqual(counted(true));
+    expect(group.trial.lie).toBeNull();
+  });
+
   test('cannot choose the words of the lie without its role', () => {
     const { advance, report, group } = trying('raft-liar', 4);
     report(3, {}, { told });
@@ -294,7 +306,7 @@ describe('[T4] one member', () => {
     (_, claimed) => {
       for (const experiment of ['raft-liar', 'pbft-liar'] as const) {
         const { advance, report, group } = afterLie(experiment, 4);
-        report(0, { lies: true }, { liars: 1, told: { ...told, words: claimed } });
+        report(0, { lies: true }, { liars: 1, told: claimed });
         expect(advance(Infinity)).toEqual(counted(experiment === 'raft-liar'));
         const honest = afterLie(experiment, 7);
         honest.advance();
@@ -305,11 +317,29 @@ describe('[T4] one member', () => {
   );
 });
 
-test('the count leaves out groups that are not done or empty, and the example is the smallest lie', () => {
+test.each([
+  [false, counted(false)],
+  [true, 'stuck'],
+])(
+  'a conspiracy without a fork counts unless a tab was interrupted (%s)',
+  (isInterrupted, outcome) => {
+    const { advance, report, seats } = trying('pbft-conspiracy', 4);
+    for (const seat of seats) {
+      const own = {
+        ...(seat === 0 && { told }),
+        ...(seat === 3 && isInterrupted && { wasInterrupted: true as const }),
+      };
+      report(seat, { says: words[0] }, { liars: 2, convicted: [0, 1], ...own });
+    }
+    expect([advance(), advance(Infinity)]).toEqual([null, outcome]);
+  },
+);
+
+test('the count leaves out groups that are not done or empty, and the example is nearest to four seats', () => {
   const done = [7, 3, 5, 3].map((people) => afterLie('raft-liar', people));
   for (const { advance } of done) advance();
   present(done[1]).group.members = [];
   const groups = [...done, trying('raft-liar', 3)].map(({ group }) => group);
   const { count, example } = experimentResultOf('raft-liar', groups);
-  expect([count.withEffect, count.clusters, example?.seats.length]).toEqual([3, 3, 3]);
+  expect([count.withEffect, count.clusters, example?.seats.length]).toEqual([3, 3, 5]);
 });

@@ -71,7 +71,8 @@ test('the report of a tab that runs all seven replicas', () => {
         liars: seatsMax,
         harm: 'stopped',
         isNext: false,
-        told: { words, as: 'proposals' },
+        told: words,
+        wasInterrupted: true,
       },
     },
   };

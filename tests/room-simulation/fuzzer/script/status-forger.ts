@@ -105,7 +105,7 @@ export class StatusForger {
     }));
     const id = real?.setting.cluster ?? 'f'.repeat(16);
     const harm = this.#random.pick(['forked', 'stopped', null] as const);
-    const told = { words: [0, 1], as: 'proposals' } as const;
+    const told = [0, 1] as const;
     return {
       code: place.code,
       cluster: { id, seats, replicas, convicted, liars: seats.length, harm, isNext: false, told },

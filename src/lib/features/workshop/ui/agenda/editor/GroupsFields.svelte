@@ -12,13 +12,12 @@
   /** The fields of a groups item: an experiment, or else a protocol and an instruction for the phones. */
   const { item, onChange }: { item: GroupsItem; onChange: (item: GroupsItem) => void } = $props();
   const id = $props.id();
-  const { alone, ...edited } = $derived(item);
+  const { alone, experiment, ...edited } = $derived(item);
   const replacement = $derived(lessonNamed(alone));
 
   function chooseTask(value: string) {
-    const experiment = experimentNames.find((name) => name === value);
-    const { experiment: _experiment, ...free } = edited;
-    onChange(experiment ? { ...free, ...experimentItemOf(experiment) } : free);
+    const chosen = experimentNames.find((name) => name === value);
+    onChange(chosen ? { ...edited, ...experimentItemOf(chosen) } : edited);
   }
 </script>
 
@@ -26,7 +25,7 @@
   <label for="{id}-task">Task</label>
   <select
     id="{id}-task"
-    value={item.experiment ?? ''}
+    value={experiment ?? ''}
     onchange={({ currentTarget }) => chooseTask(currentTarget.value)}
   >
     <option value="">Free play</option>
@@ -36,7 +35,7 @@
     {/each}
   </select>
 </div>
-{#if item.experiment}
+{#if experiment}
   <p class="small soft">An experiment deals out roles, and the wall counts its results.</p>
 {:else}
   <div class="stack tight">

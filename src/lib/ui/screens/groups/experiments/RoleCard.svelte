@@ -51,7 +51,7 @@
 </script>
 
 <div class="stack tight">
-  <h1 role="status"><Text value={heading} /></h1>
+  <h1 aria-live="polite"><Text value={heading} /></h1>
   {#if act === 'lie'}
     {#each receivers as who, side (side)}
       <div class="line" role="radiogroup" aria-labelledby="{id}-{side}">

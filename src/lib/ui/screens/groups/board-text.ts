@@ -63,7 +63,7 @@ export function describeGroupBoard({
 export function explainGroupBoard({ groups, verb }: GroupBoard): string {
   if (verb !== 'commit') return '';
   if (groups.some(({ state }) => state === 'forked'))
-    return 'A fork: honest replicas have committed different commands at the same place in the log.';
+    return 'A fork: honest replicas have committed different commands in one place.';
   if (groups.some(({ seats }) => seats.some(({ liar }) => liar === 'convicted')))
     return 'A liar is convicted when its own signed messages prove the lie.';
   if (groups.some(({ state }) => state === 'no quorum'))

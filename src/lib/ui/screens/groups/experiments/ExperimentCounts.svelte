@@ -32,7 +32,7 @@
             {#if icon}<Icon name={icon} size="0.9em" />{/if}
             <Text value="{count.withEffect} of {count.clusters}" />
           </b>
-          <Text value={describeEffect(count)} />
+          <span class="effect"><Text value={describeEffect(count)} /></span>
         {:else}
           <b>
             <Text value={isRunning && i === counts.length - 1 ? 'No result yet' : 'No result'} />
@@ -71,6 +71,10 @@
     gap: 0.2em;
     align-items: baseline;
     font-size: var(--count-size, 1.3em);
+  }
+
+  .effect {
+    display: inline-block;
   }
 
   .apart {

@@ -102,7 +102,7 @@ export function searchCourse(query: string): readonly CoursePart[] {
   });
 }
 
-const [writes, takeover, crashes, liar, phases] = shortPathLessons;
+const [writes, takeover, crashes, liar, conspiracy] = shortPathLessons;
 const five = { seats: 5, leaders: [0] };
 
 /** What happens in each lesson of the short path. It does not give the answer away. */
@@ -119,5 +119,9 @@ export const shortPathEntries: readonly {
     sketch: { seats: 4, leaders: [0], crashed: [2, 3] },
   },
   { lesson: liar, happens: 'The leader lies.', sketch: { ...five, liars: [0] } },
-  { lesson: phases, happens: 'One write, if anybody may lie.', sketch: { seats: 4, leaders: [0] } },
+  {
+    lesson: conspiracy,
+    happens: 'Two of four lie together.',
+    sketch: { seats: 4, leaders: [0], liars: [0, 1] },
+  },
 ];

@@ -70,6 +70,7 @@ const full: readonly Case[] = [
   ['trust-nobody', 'has a new run', 'a takeover'],
   ['only-one-saw-it', 'has a new run', 'a reload of the wall'],
   ['collect-the-votes', 'goes on', 'a reload of L'],
+  ['two-ledgers', 'has a new run', 'a reload of B'],
 ];
 
 /** Votes and presses until the wall has a result after the turn `after`, or the verdict. */

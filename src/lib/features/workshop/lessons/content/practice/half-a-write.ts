@@ -109,7 +109,7 @@ export const halfAWriteLesson: Lesson = {
           'It removes it from its own log.',
         ],
         right: 0,
-        why: 'A new leader cannot tell which old entries were committed. So it commits its whole log.',
+        why: 'A new leader cannot always tell which old entries were committed. So it commits its whole log.',
       },
       acts: [roleAct('A', 'Heal the links', healAction)],
       show: oldEntryInNewEpoch,

@@ -192,23 +192,33 @@ if (isFullSize) {
       });
     }));
 
-  test('a remote that is paired between two experiments has the first result, and leads the second to its slides', () =>
-    afterDeal('raft-liar', 3, async (workshop, room) => {
-      press(present(holderOf(workshop, 'lie')));
-      await workshop.finishExperiment();
-      await workshop.press('next');
-      const remote = await pairRemote(room);
-      const { lessons } = present(remote.screen);
-      await workshop.reachExperiment();
-      void lessons.controller?.takeOver();
-      await room.pass(3_000);
-      lock(room.founder);
-      await workshop.until('the result', () => remote.groups?.board?.counts.at(-1)?.clusters);
-      await room.pass(2_000);
-      void lessons.controls.dispatch({ type: 'next' });
-      const counts = () => lessons.view?.groupResults?.counts.map(({ withEffect }) => withEffect);
-      await expectWithin(room, 30_000, counts, [1, 0]);
-    }));
+  test.each(['before', 'during'])(
+    'a remote that is paired after the first lie takes over %s the second, and shows both results',
+    (when) =>
+      afterDeal('raft-liar', 3, async (workshop, room) => {
+        press(present(holderOf(workshop, 'lie')));
+        await workshop.finishExperiment();
+        await workshop.press('next');
+        const { lessons } = present((await pairRemote(room)).screen);
+        await waitFor(room, 15_000, () => lessons.agenda);
+        if (when === 'during') await workshop.reachExperiment();
+        void lessons.controller?.takeOver();
+        await room.pass(5_000);
+        lock(room.founder);
+        await room.pass(30_000);
+        const counts = () => lessons.view?.groupResults?.counts.map(({ withEffect }) => withEffect);
+        const splits = new Set<number | undefined>();
+        await workshop.until('the second lie', () => {
+          const { status } = lessons.controls;
+          splits.add(lessons.handle.room.roomConfig?.split?.id);
+          if (lessons.view?.title === 'PBFT, one liar' && counts()) return true;
+          if (status?.nextRefusal === null) void lessons.controls.dispatch({ type: 'next' });
+          return false;
+        });
+        await expectWithin(room, 2_000, counts, [1, 0]);
+        expect([...splits].filter(Boolean)).toHaveLength(1);
+      }),
+  );
 
   test('a latecomer joins a broken group, and keeps nobody waiting', () =>
     afterDeal('raft-liar', 3, async (workshop, room) => {

@@ -367,3 +367,16 @@ describe('where no liar is tolerated', () => {
     }),
   );
 });
+
+test('a Raft follower tells its two words although the writes never pause', () =>
+  inOrderedRoom({ protocol: 'raft', pace: 'lecture' }, async (room) => {
+    const [liar] = peopleExcept(room.people, await waitForLeader(room, room.people)) as [Person];
+    const write = async (round: number) => {
+      sendPut(present(room.people[round % room.people.length]), { key: 'busy', value: `${round}` });
+      await room.pass(500);
+    };
+    for (let round = 0; round < 8; round++) await write(round);
+    startFirstLie(liar);
+    for (let round = 8; round < 68; round++) await write(round);
+    expect(ownLiarViewOn(liar).isTold).toBe(true);
+  }));

@@ -102,7 +102,8 @@ function advanceCrashes(trial: DealtTrial, scene: TrialScene): Trial | 'stuck' {
     actor: wantsCrash ? (newLeader ?? (hasCrashed ? null : actor)) : null,
   };
   const left = seats.length - crashed.length - deal.away.length;
-  const hasStopped = state === 'no quorum' && left < groupQuorum('raft', seats.length);
+  const quorum = groupQuorum(experiments[experiment].protocol, seats.length);
+  const hasStopped = state === 'no quorum' && left < quorum;
   const hasEffect = wantsCrash ? hasStopped : newLeader !== null;
   if (hasEffect) return { ...trial, deal: { ...deal, actor: null }, outcome: outcomeWith(true) };
   if (newLeader !== null || !isOverdue('unclear', scene)) return { ...trial, deal };

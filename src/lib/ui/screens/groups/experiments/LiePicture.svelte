@@ -4,7 +4,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import ReplicaSign from '#ui/cluster/signs/ReplicaSign.svelte';
-  import { isLiar, wordOfLie, wordsSaidIn } from './experiment-text.ts';
+  import { isLiar, namedSeatsOf, wordOfLie, wordsSaidIn } from './experiment-text.ts';
   import WordChip from './WordChip.svelte';
 
   /** One group's lie, from the top down: the liars, the word that each honest replica was told, and its copy. */
@@ -14,7 +14,7 @@
     readonly names: readonly string[];
   }
   const { lie, names }: Props = $props();
-  const seats = $derived(lie.seats.map((seat, i) => ({ ...seat, name: names[i] ?? '' })));
+  const seats = $derived(namedSeatsOf(lie, names));
   const liars = $derived(seats.filter(isLiar));
   const leader = $derived(liars.filter(({ role }) => role === 'liar'));
   const accomplices = $derived(liars.filter(({ role }) => role === 'accomplice'));

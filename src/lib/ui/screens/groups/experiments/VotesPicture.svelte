@@ -4,7 +4,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
-  import { isLiar, wordOfLie } from './experiment-text.ts';
+  import { isLiar, namedSeatsOf, wordOfLie } from './experiment-text.ts';
   import WordChip from './WordChip.svelte';
 
   /**
@@ -17,7 +17,7 @@
     readonly names: readonly string[];
   }
   const { lie, names }: Props = $props();
-  const seats = $derived(lie.seats.map((seat, i) => ({ ...seat, name: names[i] ?? '' })));
+  const seats = $derived(namedSeatsOf(lie, names));
   const columns = $derived([
     ...seats.filter(({ told }) => told === 0),
     ...seats.filter(isLiar),

@@ -92,6 +92,9 @@ export const wordOfLie = ({ words }: ToldLie, version: 0 | 1): string =>
 export const lieSeatNames = ({ seats }: ToldLie, nameOf: (id: MemberId) => string): string[] =>
   groupSeatNames(seats.map(({ id }) => ({ name: id && nameOf(id) })));
 
+export const namedSeatsOf = ({ seats }: ToldLie, names: readonly string[]) =>
+  seats.map((seat, i) => ({ ...seat, name: names[i] ?? '' }));
+
 export const isLiar = ({ role }: ToldLie['seats'][number]): boolean =>
   role === 'liar' || role === 'accomplice';
 

@@ -40,6 +40,9 @@ export const profiles: Readonly<Record<ProfileName, Timing>> = {
   },
 };
 
+/** After this long without a reset, in ms, an election timer shows that heartbeats are missing. */
+export const heartbeatsMissedMs = ({ heartbeatTicks }: Timing): number => 2 * heartbeatTicks;
+
 export const profileTitles: Readonly<Record<ProfileName, string>> = {
   lecture: 'Lecture',
   wifi: 'Wi-Fi',

@@ -17,7 +17,7 @@ test('[T5] long values and a clock that leaps with each message get no honest re
   let published = 0;
   const feed = new ScreenUpdateScheduler({
     protocol: raft,
-    epoch: { cluster: '0'.repeat(16), voters: [self] },
+    epoch: { cluster: '0'.repeat(16), voters: [self], timing: profiles.fast },
     incarnation: 1,
     state,
     service,
@@ -43,7 +43,7 @@ test('[T5] long values and a clock that leaps with each message get no honest re
       effects: [{ type: 'apply', index: number, command, result: { ok: true, value: null } }],
     });
     feed.follow();
-    feed.taken();
+    feed.taken('full');
     desk.clock.advance(20);
   }
   expect(desk.muted).toEqual([]);

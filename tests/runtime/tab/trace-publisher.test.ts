@@ -10,7 +10,11 @@ import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { unpackMessages } from '#runtime/host/packing.ts';
 import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
 import type { TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
-import { TracePublisher, routineTraceEventsMax } from '#runtime/tab/replica/trace-publisher.ts';
+import {
+  busyCommands,
+  TracePublisher,
+  routineTraceEventsMax,
+} from '#runtime/tab/replica/trace-publisher.ts';
 
 const self = 'a'.repeat(32) as ReplicaId;
 const other = 'b'.repeat(32) as ReplicaId;
@@ -44,7 +48,11 @@ const applying = (number: number, characters: number): TraceEvent<RaftMessage, R
 
 function publisher(protocol: typeof raft = raft, replicas = 5) {
   const voters = Array<ReplicaId>(replicas).fill(self);
-  const made = new TracePublisher(protocol, { cluster: '0'.repeat(16), voters }, 1);
+  const made = new TracePublisher(
+    protocol,
+    { cluster: '0'.repeat(16), voters, timing: profiles.wifi },
+    1,
+  );
   const numbers = (): number[] => {
     const bytes = made.nextBatch(summary, moment);
     expect(bytes.byteLength).toBeLessThan(16_384);
@@ -63,67 +71,94 @@ const range = (from: number, to: number): number[] =>
 describe('the trace of a replica', () => {
   test('holds the store back for a write that screens have not seen, but not for a heartbeat', () => {
     const { made, numbers } = publisher();
-    made.add(applying(1, 1));
+    made.add(applying(1, 1), 0);
     expect(made.isUpToDate).toBe(false);
     numbers();
-    made.add(step(2));
+    made.add(step(2), 0);
     expect(made.isUpToDate).toBe(true);
   });
 
   test('has every step if there are few', () => {
     const { made, numbers } = publisher();
-    for (const number of range(1, routineTraceEventsMax)) made.add(applying(number, 1));
-    expect(made.dueAfterMs).toBe(0);
+    for (const number of range(1, routineTraceEventsMax))
+      made.add(applying(number, 1), number * 100);
+    expect(made.dueAfterMs(1_600)).toBe(0);
     expect(numbers()).toEqual(range(1, routineTraceEventsMax));
-    expect(made.dueAfterMs).toBe(1_000);
-    made.add(applying(99, 1));
-    expect(made.dueAfterMs).toBeLessThan(250);
+    expect(made.dueAfterMs(1_600)).toBe(1_000);
+    made.add(applying(99, 1), 1_700);
+    expect(made.dueAfterMs(1_700)).toBeLessThan(250);
   });
 
   test('waits for the regular report if there are only heartbeats', () => {
     const { made, numbers } = publisher();
     numbers();
-    made.add(step(1));
-    expect(made.dueAfterMs).toBe(1_000);
+    made.add(step(1), 0);
+    expect(made.dueAfterMs(0)).toBe(1_000);
+  });
+
+  test('reports heartbeats half as often if no screen shows all steps, until they are missing', () => {
+    const { made } = publisher();
+    made.isShownInFull = false;
+    made.add(step(1, [{ type: 'setTimer', timer: 'election', ticks: 2_000 }]), 0);
+    expect(made.dueAfterMs(profiles.wifi.heartbeatTicks)).toBe(2_000);
+    expect(made.dueAfterMs(2 * profiles.wifi.heartbeatTicks)).toBe(1_000);
+    made.add(step(2, [{ type: 'cancelTimer', timer: 'election' }]), 600);
+    expect(made.dueAfterMs(5_000)).toBe(2_000);
+  });
+
+  test('leaves the writes of a busy replica to the regular report, but not a new note or the last write', () => {
+    const { made, numbers } = publisher();
+    for (const number of range(1, busyCommands.burst)) made.add(applying(number, 1), 0);
+    expect(made.dueAfterMs(0)).toBe(0);
+    for (const number of range(11, 500)) made.add(applying(number, 1), 0);
+    expect(made.dueAfterMs(0)).toBe(1_000);
+    expect(made.dueAfterMs(500)).toBe(0);
+    made.add(noted(501), 0);
+    expect(made.dueAfterMs(0)).toBe(0);
+    expect(numbers()).toContain(501);
+    made.add(noted(502), 0);
+    expect(made.dueAfterMs(0), 'a note of the same kind waits').toBe(1_000);
+    expect(numbers()).toEqual([502]);
   });
 
   test('has only the newest routine steps if there are many', () => {
     const { made, numbers } = publisher();
-    for (const number of range(1, 500)) made.add(step(number));
+    for (const number of range(1, 500)) made.add(step(number), 0);
     expect(numbers()).toEqual(range(501 - routineTraceEventsMax, 500));
   });
 
   test('keeps the step that began a write, however many answers follow it', () => {
     const { made, numbers } = publisher();
-    made.add(applying(1, 1));
-    for (const number of range(2, 40)) made.add(step(number));
+    made.add(applying(1, 1), 0);
+    for (const number of range(2, 40)) made.add(step(number), 0);
     expect(numbers()).toEqual([1, ...range(42 - routineTraceEventsMax, 40)]);
   });
 
   test('gives screens time to read a large batch, but never delays notes', () => {
     const { made, numbers } = publisher();
-    for (const number of range(1, routineTraceEventsMax)) made.add(applying(number, 600));
+    for (const number of range(1, routineTraceEventsMax)) made.add(applying(number, 600), 0);
     expect(numbers()).toHaveLength(routineTraceEventsMax);
-    made.add(step(100));
-    expect(made.dueAfterMs).toBeGreaterThan(250);
-    made.add(noted(101));
-    expect(made.dueAfterMs).toBe(0);
+    made.add(applying(100, 1), 5_000);
+    expect(made.dueAfterMs(5_000)).toBeGreaterThan(250);
+    made.add(noted(101), 5_000);
+    expect(made.dueAfterMs(5_000)).toBe(0);
   });
 
   test('comes only with the regular report in large rooms, and with a limited rate of notes', () => {
     const { made } = publisher(raft, 31);
-    made.add(step(1));
-    expect(made.dueAfterMs).toBe(2_000);
-    made.add(noted(2));
-    expect(made.dueAfterMs).toBe(31_000 / 16);
+    made.add(step(1), 0);
+    expect(made.dueAfterMs(0)).toBe(2_000);
+    made.add(noted(2), 0);
+    expect(made.dueAfterMs(0)).toBe(31_000 / 16);
     const { made: fewer } = publisher(raft, 16);
-    fewer.add(noted(1));
-    expect(fewer.dueAfterMs).toBe(1_000);
+    fewer.add(noted(1), 0);
+    expect(fewer.dueAfterMs(0)).toBe(1_000);
   });
 
   test('omits no step with a note, and keeps the order', () => {
     const { made, numbers } = publisher();
-    for (const number of range(1, 300)) made.add(number % 100 === 0 ? noted(number) : step(number));
+    for (const number of range(1, 300))
+      made.add(number % 100 === 0 ? noted(number) : step(number), 0);
     const shown = numbers();
     expect(shown).toEqual([...shown].sort((a, b) => a - b));
     expect(shown).toEqual(expect.arrayContaining([100, 200, 300]));
@@ -133,14 +168,14 @@ describe('the trace of a replica', () => {
   test('shows a sample of what its protocol notes with every decision', () => {
     const isRoutine = ({ note }: RaftNote): boolean => note === 'electionStarted';
     const { made, numbers } = publisher({ ...raft, events: { ...raft.events, isRoutine } });
-    for (const number of range(1, 500)) made.add(noted(number));
+    for (const number of range(1, 500)) made.add(noted(number), 0);
     expect(numbers()).toEqual(range(501 - routineTraceEventsMax, 500));
   });
 
   test('gives its own page also the notes that the sample leaves out, once', () => {
     const { made } = publisher({ ...raft, events: { ...raft.events, isRoutine: () => true } });
     const terms = range(1, 3 * routineTraceEventsMax);
-    for (const term of terms) made.add(noted(term));
+    for (const term of terms) made.add(noted(term), 0);
     expect(made.takeNotes()).toEqual(terms.map((term) => ({ note: 'electionStarted', term })));
     expect(made.takeNotes()).toEqual([]);
   });
@@ -156,6 +191,7 @@ describe('the trace of a replica', () => {
         1,
         [...all, broken].map((message) => ({ type: 'send', to: [other], message })),
       ),
+      0,
     );
     const bytes = made.nextBatch(summary, moment);
     const unpacked = unpackMessages(bytes, 16_384);
@@ -167,15 +203,15 @@ describe('the trace of a replica', () => {
 
   test('fits one frame however large its steps are, the newest first', () => {
     const { made, numbers } = publisher();
-    for (const number of range(1, routineTraceEventsMax)) made.add(applying(number, 4_000));
+    for (const number of range(1, routineTraceEventsMax)) made.add(applying(number, 4_000), 0);
     expect(numbers()).toEqual([14, 15, 16]);
   });
 
   test('skips a step that is too large for a frame', () => {
     const { made, numbers } = publisher();
     const huge = Array.from({ length: 8 }, (_, i) => applying(i, 3_000).effects[0]);
-    made.add(step(1, [...noted(1).effects, ...(huge as Effects)]));
-    made.add(noted(2));
+    made.add(step(1, [...noted(1).effects, ...(huge as Effects)]), 0);
+    made.add(noted(2), 0);
     expect(numbers()).toEqual([]);
     expect(numbers()).toEqual([2]);
   });

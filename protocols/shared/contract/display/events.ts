@@ -258,6 +258,8 @@ export interface EventTable<N> {
   describe(note: N, context: EventContext): EventSentence | null;
   /** True for events that occur with every decision, and for hidden events. Screens need only a sample of these. */
   isRoutine(note: N): boolean;
+  /** The name of the note's row in the table, such as `checkpointStable`. */
+  kindOf(note: N): string;
 }
 
 /** Matches an optional part in brackets, or the name of a field in braces. */
@@ -341,6 +343,7 @@ export function eventTable<K extends EventKinds>(
   return {
     schema: v.variant('note', noteSchemasOf(kinds) as never),
     describe,
+    kindOf: ({ note }) => note,
     isRoutine: (note) => {
       const { decisionFields, sentence } = kinds[note.note] as EventKind<EventFields>;
       return (

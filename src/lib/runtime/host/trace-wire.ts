@@ -62,6 +62,10 @@ type Outline<N> = Pick<
   'events' | 'detail' | 'terms' | 'messageCounts'
 >;
 
+/** How much of each trace a screen shows (room/traces/brief-trace.ts). */
+export const traceDetailSchema = v.picklist(['brief', 'full']);
+export type TraceDetail = v.InferOutput<typeof traceDetailSchema>;
+
 export const replicaStepIdSchema: v.GenericSchema<unknown, ReplicaStepId> = v.strictTuple([
   integerSchema,
   integerSchema,

@@ -8,6 +8,7 @@ import { groupMessageSchemas } from './split/messages.ts';
 import { replicaSettingsSchema } from '#runtime/controls/actions.ts';
 import { linkFaultSchema } from '#runtime/controls/link-fault.ts';
 import { unstoredWritesSchema } from '#runtime/host/disk-cache.ts';
+import { traceDetailSchema } from '#runtime/host/trace-wire.ts';
 import { clusterIdSchema } from '#runtime/host/wire.ts';
 import type { Activity } from './activity.ts';
 import { floodReportSchema } from './guard/flood-reports.ts';
@@ -83,10 +84,6 @@ const sideSchema = v.strictObject({ replica: replicaIdSchema, votes: v.unknown()
 /** The newest room config the sender knows. */
 export const roomConfigMessageSchemaOf = (activities: readonly Activity[]) =>
   v.strictObject({ type: v.literal('roomConfig'), signed: signedRoomConfigSchemaOf(activities) });
-
-/** How much of each trace a screen shows (traces/brief-trace.ts). */
-const traceDetailSchema = v.picklist(['brief', 'full']);
-export type TraceDetail = v.InferOutput<typeof traceDetailSchema>;
 
 /** The schema of all built-in room messages except `roomConfig`. */
 export const roomMessageSchema = v.variant('type', [

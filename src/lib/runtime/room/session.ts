@@ -569,7 +569,7 @@ export class RoomSession implements RoomHandle {
         this.reporter.traced();
         this.#onTrace(this.id, batch);
         if (event.notes.length > 0) this.#emit({ type: 'noted', notes: event.notes });
-        return run.machine?.traceTaken();
+        return run.machine?.traceTaken(this.traceSender.mostDetailWanted);
       }
       case 'store':
         if (this.linearizability) this.linearizability.executed = event.clients;

@@ -26,6 +26,8 @@ export const reportIntervalMsFor = (members: number): number =>
 
 /** An unchanged report is repeated after this long, in ms, for screens that have missed it. */
 const repeatMs = 3 * reportIntervalMs;
+/** A trace shows that the seat is alive for this long, in ms. A running replica publishes a batch every 2 s, or sooner. */
+const tracedMsMax = 2 * reportIntervalMs;
 /** Lags that differ by less than this, in ms, count as unchanged. */
 const lagStepMs = 250;
 
@@ -52,7 +54,7 @@ export class RedundantReportFilter {
     const { lag } = report;
     const lags = lag && [lag.lagMs, lag.pageLagMs].map((ms) => Math.floor(ms / lagStepMs));
     const text = JSON.stringify([{ ...report, lag: { ...lag, lagMs: 0, pageLagMs: 0 } }, lags]);
-    const isHeard = now - this.#tracedAt < 1.5 * reportIntervalMs;
+    const isHeard = now - this.#tracedAt < tracedMsMax;
     if (isHeard && text === this.#sent.text && now - this.#sent.at < repeatMs) return false;
     this.#sent = { text, at: now };
     return true;

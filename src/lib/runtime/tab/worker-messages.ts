@@ -19,6 +19,7 @@ import { untrustedText } from '#protocols/shared/contract/display/untrusted-text
 import type { DeviceSettings } from '#runtime/controls/actions.ts';
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import type { SummarizedStep } from '#runtime/host/trace.ts';
+import type { TraceDetail } from '#runtime/host/trace-wire.ts';
 import type { AddressedReply } from '#runtime/host/environment.ts';
 import type { ClientId, MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
@@ -107,7 +108,7 @@ export type ToReplicaWorker =
   /** Asks for a batch of trace now, because screens that were cut off may reach this replica again. */
   | { readonly type: 'traceWanted' }
   /** Flow control: the page has sent out the last trace batch, so the worker may post the next one. */
-  | { readonly type: 'traceTaken' };
+  | { readonly type: 'traceTaken'; readonly detail: TraceDetail };
 
 /** Encoded frame sections that the page must send over the mesh to the members in `to`. */
 export interface OutgoingSections {

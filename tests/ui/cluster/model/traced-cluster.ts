@@ -122,13 +122,14 @@ export class TracedRaftCluster {
       turnEnded: null,
       intervalEnds: () => feed.follow(),
     });
-    const about = { protocol: raft, epoch: setting, incarnation, state: core.state, service };
+    const epoch = { ...setting, timing: profiles.fast };
+    const about = { protocol: raft, epoch, incarnation, state: core.state, service };
     const post: ScreenUpdateSchedulerOptions<RaftMessage, unknown, RaftNote>['post'] = (
       message,
     ) => {
       if (message.type !== 'trace') return;
       if (this.#incarnations.get(self)?.host === host) this.#sendTrace(self, message.bytes);
-      this.#later(this.#random.between(1, 5), () => feed.taken());
+      this.#later(this.#random.between(1, 5), () => feed.taken('full'));
     };
     const feed = new ScreenUpdateScheduler({ ...about, host, environment, post });
     const leads = (): boolean => raft.summarize(core.state).role === 'leader';

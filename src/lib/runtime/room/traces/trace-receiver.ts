@@ -3,8 +3,9 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import type { TraceDetail } from '#runtime/host/trace-wire.ts';
 import { classifySection, type ClassifiedSection } from '../guard/sections.ts';
-import type { RoomMessage, TraceDetail } from '../messages.ts';
+import type { RoomMessage } from '../messages.ts';
 import type { RoomSession } from '../session.ts';
 import { decodeDelta } from './delta.ts';
 
@@ -23,7 +24,12 @@ export class TraceReceiver {
     this.#session = session;
   }
 
-  /** Asks the replicas for this level of detail. In a small cluster they always send the full trace. */
+  /** The level of detail that this screen shows. */
+  get detail(): TraceDetail {
+    return this.#detail;
+  }
+
+  /** Asks the replicas for this level of detail. In a small cluster it only decides how often they report heartbeats. */
   want(detail: TraceDetail): void {
     if (detail === this.#detail) return;
     this.#detail = detail;

@@ -6,11 +6,10 @@ import { utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { TraceBatch, TraceDetail } from '#runtime/host/trace-wire.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
 import { encodeSection, sectionOfBody } from '../guard/sections.ts';
-import type { TraceDetail } from '../messages.ts';
 import type { RoomSession } from '../session.ts';
 import { briefBatchOf } from './brief-trace.ts';
 import { encodeDelta } from './delta.ts';
@@ -46,6 +45,15 @@ export class TraceSender {
   /** Records the level of detail that `from` wants. It applies from the next batch on. */
   onDetailWanted(from: MemberId, detail: TraceDetail): void {
     this.#wanted.set(from, detail);
+  }
+
+  /** The most detail that a screen wants, this tab's own included. Watchers in a relay tree cannot ask, and get all. */
+  get mostDetailWanted(): TraceDetail {
+    const { relays, traceReceiver } = this.#session;
+    const { messenger } = relays;
+    if (messenger.clusterMembers) return 'full';
+    const isWanted = messenger.screens().some((id) => this.#wanted.get(id) === 'full');
+    return isWanted ? 'full' : traceReceiver.detail;
   }
 
   /** Resends the last text as a keyframe: only to a screen that was among its receivers, and only once. */

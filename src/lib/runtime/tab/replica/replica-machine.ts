@@ -5,6 +5,7 @@ import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { workerSilenceMsMax, hungWorkerFailure } from '#protocols/shared/contract/sandbox.ts';
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
+import type { TraceDetail } from '#runtime/host/trace-wire.ts';
 import { Watchdog } from '#runtime/budget/watchdog.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
@@ -227,9 +228,12 @@ export class ReplicaMachine {
     this.#post({ type: 'traceWanted' });
   }
 
-  /** Tells the worker that its last trace batch has been sent, so that it may post the next one (backpressure). */
-  traceTaken(): void {
-    this.#post({ type: 'traceTaken' });
+  /**
+   * Tells the worker that its last trace batch has been sent, so that it may post the next one (backpressure).
+   * @param detail the most that any screen shows of the trace
+   */
+  traceTaken(detail: TraceDetail): void {
+    this.#post({ type: 'traceTaken', detail });
   }
 
   /** @param port one end of a direct connection to the tab's client worker. */

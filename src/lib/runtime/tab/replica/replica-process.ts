@@ -158,7 +158,7 @@ export class ReplicaProcess {
     // Report a failed start as an error of the worker, so that the page halts the replica instead of waiting forever.
     if (message.type === 'boot') void this.#start(message).catch(this.#platform.reportError);
     else if (message.type === 'traceWanted') this.#running?.feed.showNow();
-    else if (message.type === 'traceTaken') this.#running?.feed.taken();
+    else if (message.type === 'traceTaken') this.#running?.feed.taken(message.detail);
     else if (message.type === 'watch') this.#storeWatcher.set(message.prefixes);
     else if (message.type === 'reportSteps') this.#reportsSteps = true;
     else if (this.#running) this.#handle(this.#running, message);

@@ -8,9 +8,10 @@ import { ExecutedDigests } from '#runtime/host/executed-digests.ts';
 import type { ReplicaHost } from '#runtime/host/host.ts';
 import { unpackedSizeOf } from '#runtime/host/packing.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { TraceDetail } from '#runtime/host/trace-wire.ts';
 import { summarizeReplica } from '#runtime/host/replica-summary.ts';
 import { StorePublisher } from './store-publisher.ts';
-import { TracePublisher } from './trace-publisher.ts';
+import { regularMs, TracePublisher } from './trace-publisher.ts';
 import type { EpochConfig, FromReplicaWorker } from '../worker-messages.ts';
 
 /**
@@ -23,7 +24,7 @@ const burstMs = 1_000;
 
 export interface ScreenUpdateSchedulerOptions<M, S, N> {
   readonly protocol: ProtocolOutline<M, S, N>;
-  readonly epoch: Pick<EpochConfig, 'cluster' | 'voters'>;
+  readonly epoch: Pick<EpochConfig, 'cluster' | 'voters' | 'timing'>;
   readonly incarnation: number;
   readonly state: S;
   readonly service: Service;
@@ -52,14 +53,18 @@ export class ScreenUpdateScheduler<M, S, N> {
   }
 
   add(event: TraceEvent<M, N>): void {
-    this.#trace.add(event);
+    this.#trace.add(event, this.#now);
     this.#store.add(event);
     this.#digests.add(event.effects);
   }
 
-  /** Called when the page has sent out the last trace batch, so that the next one may be posted. */
-  taken(): void {
+  /**
+   * Called when the page has sent out the last trace batch, so that the next one may be posted.
+   * @param detail the most that any screen shows of the trace
+   */
+  taken(detail: TraceDetail): void {
     this.#isPending = false;
+    this.#trace.isShownInFull = detail === 'full';
   }
 
   /** Whether everything except heartbeats has been published. Then {@link publishDue} is idle for {@link dueInMs}. */
@@ -67,17 +72,16 @@ export class ScreenUpdateScheduler<M, S, N> {
     return this.#trace.isUpToDate && this.#store.isUpToDate;
   }
 
-  /** Time until the next batch is due; negative if it is late. */
+  /** Time until the next batch may be due; negative if it is late. Missing heartbeats can make it due sooner. */
   get dueInMs(): number {
-    return this.#lastAt + this.#trace.dueAfterMs - this.#options.environment.now();
+    const now = this.#now;
+    return Math.min(this.#lastAt + this.#trace.dueAfterMs(now) - now, regularMs.full);
   }
 
   /** Posts the next trace batch and the next store report to the page, each only if it is due. */
   publishDue(): void {
-    this.#publishTrace(this.#trace.dueAfterMs);
-    // Screens must not see a write in the store before they see it in the log.
-    const store = this.#trace.isUpToDate && this.#store.nextReport(this.#options.environment.now());
-    if (store) this.#options.post(store);
+    this.#publishTrace(this.#trace.dueAfterMs(this.#now));
+    this.#publishStore();
   }
 
   /**
@@ -85,7 +89,9 @@ export class ScreenUpdateScheduler<M, S, N> {
    * its own before it processes a message sent after that.
    */
   follow(): void {
-    this.#publishTrace(this.#trace.followsAfterMs);
+    this.#publishTrace(this.#trace.followsAfterMs(this.#now));
+    // A busy replica may always follow another before its own batch is due.
+    this.#publishStore();
   }
 
   /** Posts a trace batch before it is due. Does nothing while the last batch is unsent or the rate limit applies. */
@@ -93,9 +99,19 @@ export class ScreenUpdateScheduler<M, S, N> {
     this.#publishTrace(0);
   }
 
+  get #now(): number {
+    return this.#options.environment.now();
+  }
+
+  #publishStore(): void {
+    // Screens must not see a write in the store before they see it in the log.
+    const store = this.#trace.isUpToDate && this.#store.nextReport(this.#now);
+    if (store) this.#options.post(store);
+  }
+
   #publishTrace(afterMs: number): void {
     const { protocol, state, service, host, environment, post } = this.#options;
-    const now = environment.now();
+    const now = this.#now;
     if (this.#isPending || now - this.#lastAt < afterMs || this.#sentAt - now > burstMs) return;
     this.#isPending = true;
     this.#lastAt = now;

@@ -4,11 +4,13 @@
  *
  * Of many routine events, a batch shows only the newest, and screens count the missing ones: a full trace of a busy
  * replica took as much work as the replica itself. Notes of a replica (an election, a refusal) are not routine and are
- * sent at once, unless the protocol makes such a note with every decision.
+ * sent at once, unless the protocol makes such a note with every decision. A write is sent as soon as screens can read
+ * it, but the writes and checkpoints of a busy replica wait for the regular report.
  */
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
+import { heartbeatsMissedMs, type Timing } from '#protocols/shared/contract/timing.ts';
 import type { ExecutedDigest } from '#runtime/host/executed-digests.ts';
 import type { LogicalClock } from '#runtime/host/logical-clock.ts';
 import { MessageTally } from '#runtime/host/message-tally.ts';
@@ -28,8 +30,15 @@ const repeatedText = /,"writer":"\w+"|"(?:batch|command|op|key|value)":/g;
  * wait for the regular report. Without this limit, 31 tabs exchanged 4,000 batches a second for heartbeats.
  */
 const batchesPerSecond = 16;
-/** Interval of the regular report of an idle replica, in ms, in a small and in a large room. */
-const aliveMs = { few: 1_000, many: 2_000 } as const;
+/** Interval of the regular report, in ms: `brief` in a large cluster, and for heartbeats that no screen shows in full. */
+export const regularMs = { full: 1_000, brief: 2_000 } as const;
+/**
+ * A replica is busy while it executes more than `perSecond` commands a second, after a burst of `burst`. People do not
+ * write that fast, and nobody can follow it on a screen.
+ */
+export const busyCommands = { perSecond: 10, burst: 10 } as const;
+/** A replica is no longer busy this long after its last command at the latest, in ms. Screens wait longer for a cause. */
+const busyMsMax = 500;
 /** The minimum interval of batches that other replicas trigger, because a liar could trigger one with every message. */
 const followMs = 20;
 /** The maximum number of non-routine events queued for the next batch: about as many as one batch can hold. */
@@ -43,40 +52,53 @@ const ownNotesMax = 128;
 export const routineTraceEventsMax = 16;
 
 export class TracePublisher<M, S, N> {
+  /** Whether some screen shows all steps, heartbeats too: the wall, or an open inspector. */
+  isShownInFull = true;
   readonly #protocol: ProtocolOutline<M, S, N>;
   readonly #cluster: string;
   /** The number of voters in the latest summary. It can change, because a cluster may grow. */
   #voters: number;
   readonly #incarnation: number;
+  readonly #timing: Timing;
   readonly #tally: MessageTally<M>;
   #notable: TraceEvent<M, N>[] = [];
   #routine: TraceEvent<M, N>[] = [];
   readonly #notes: N[] = [];
   /** Whether something was written or executed since the last batch. */
   #hasWork = false;
+  /** Whether a notable event waits that does not just repeat the kind of the note before, as each checkpoint does. */
+  #hasNews = false;
+  #lastNoteKind: string | null = null;
   /** Length of the last batch. */
   #characters = 0;
+  /** The replica is busy until this time, in ms. Each executed command moves it, as in a leaky bucket. */
+  #busyUntil = -Infinity;
+  /** From this time on, in ms, screens draw the election timer as an arc, because heartbeats have not reset it. */
+  #arcShownAt = Infinity;
 
   constructor(
     protocol: ProtocolOutline<M, S, N>,
-    { cluster, voters }: Pick<EpochConfig, 'cluster' | 'voters'>,
+    { cluster, voters, timing }: Pick<EpochConfig, 'cluster' | 'voters' | 'timing'>,
     incarnation: number,
   ) {
     this.#protocol = protocol;
     this.#cluster = cluster;
     this.#voters = voters.length;
     this.#incarnation = incarnation;
+    this.#timing = timing;
     this.#tally = new MessageTally(protocol.messageCounts);
   }
 
-  /** Time from the last batch until the next is due, in ms. */
-  get dueAfterMs(): number {
+  /** Time from the last batch until the next is due, in ms, as it stands at `now`. */
+  dueAfterMs(now: number): number {
     const isNotable = this.#notable.length > 0;
     if (this.#voters > limits.smallRoomMax) {
-      return isNotable ? (this.#voters * 1_000) / batchesPerSecond : aliveMs.many;
+      return isNotable ? (this.#voters * 1_000) / batchesPerSecond : regularMs.brief;
     }
+    if (now < this.#busyUntil && !this.#hasNews) return regularMs.full;
     if (isNotable) return 0;
-    return this.#hasWork ? this.#characters / charactersPerMs : aliveMs.few;
+    if (this.#hasWork) return this.#characters / charactersPerMs;
+    return this.isShownInFull || now >= this.#arcShownAt ? regularMs.full : regularMs.brief;
   }
 
   /** Whether everything except heartbeats has been published. */
@@ -88,21 +110,44 @@ export class TracePublisher<M, S, N> {
    * How long after the last batch another replica's batch may trigger the next one, in ms. A large room keeps the
    * regular schedule, because screens could not read the batches of all replicas at once.
    */
-  get followsAfterMs(): number {
+  followsAfterMs(now: number): number {
     const isLarge = this.#voters > limits.smallRoomMax;
     const isEmpty = this.#notable.length + this.#routine.length === 0;
-    return isLarge || isEmpty ? this.dueAfterMs : followMs;
+    return isLarge || isEmpty ? this.dueAfterMs(now) : followMs;
   }
 
-  add(event: TraceEvent<M, N>): void {
+  add(event: TraceEvent<M, N>, now: number): void {
     this.#tally.add(event);
-    for (const effect of event.effects)
+    for (const effect of event.effects) {
       if (effect.type === 'note' && this.#notes.length < ownNotesMax) this.#notes.push(effect.note);
+      if (effect.type === 'apply' && effect.command) this.#countCommand(now);
+      if ('timer' in effect && this.#protocol.terms.leaderTimers.includes(effect.timer))
+        this.#arcShownAt =
+          effect.type === 'setTimer' ? now + heartbeatsMissedMs(this.#timing) : Infinity;
+    }
     const routine = this.#isRoutine(event);
+    if (!routine) this.#noticeNews(event);
     this.#hasWork ||= event.effects.some(({ type }) => type === 'persist' || type === 'apply');
     (routine ? this.#routine : this.#notable).push(event);
     if (this.#notable.length > notableMax) this.#notable.shift();
     if (this.#routine.length > routineTraceEventsMax) this.#dropRoutine();
+  }
+
+  #noticeNews({ cause, effects }: TraceEvent<M, N>): void {
+    const { events } = this.#protocol;
+    this.#hasNews ||= cause.type === 'start' || cause.type === 'wake';
+    for (const effect of effects) {
+      if (effect.type !== 'note' || events.isRoutine(effect.note)) continue;
+      const kind = events.kindOf(effect.note);
+      this.#hasNews ||= kind !== this.#lastNoteKind;
+      this.#lastNoteKind = kind;
+    }
+  }
+
+  #countCommand(now: number): void {
+    const commandMs = 1_000 / busyCommands.perSecond;
+    const before = Math.max(this.#busyUntil, now - busyCommands.burst * commandMs);
+    this.#busyUntil = Math.min(before + commandMs, now + busyMsMax);
   }
 
   /**
@@ -129,6 +174,7 @@ export class TracePublisher<M, S, N> {
     digests: readonly ExecutedDigest[] = [],
   ): Uint8Array {
     this.#voters = summary.configuration.voters.length;
+    if (summary.role === 'leader') this.#arcShownAt = Infinity;
     const head = JSON.stringify({
       type: 'steps',
       cluster: this.#cluster,
@@ -159,6 +205,7 @@ export class TracePublisher<M, S, N> {
     if (this.#notable.length === 0) fit(this.#routine.reverse());
     this.#routine = [];
     this.#hasWork = false;
+    this.#hasNews = this.#notable.length > 0;
     shown.sort((a, b) => a.number - b.number);
     const events = shown.map(({ text }) => text).join(',');
     const batch = `${head.slice(0, -1)},"events":[${events}]}`;

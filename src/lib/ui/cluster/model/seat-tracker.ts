@@ -6,7 +6,7 @@ import {
 } from '#protocols/shared/contract/device-clock.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import type { Timing } from '#protocols/shared/contract/timing.ts';
+import { heartbeatsMissedMs, type Timing } from '#protocols/shared/contract/timing.ts';
 import {
   noReplicaSettings,
   replicaSettingsOf,
@@ -229,6 +229,6 @@ export function visibleTimerOf(
   timing: Timing,
 ): SeatView['timer'] {
   const isReset =
-    timer && timing.flightTicks === 0 && reportedAt - timer.setAt < 2 * timing.heartbeatTicks;
+    timer && timing.flightTicks === 0 && reportedAt - timer.setAt < heartbeatsMissedMs(timing);
   return isReset ? null : timer;
 }

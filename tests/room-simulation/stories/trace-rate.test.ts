@@ -1,0 +1,145 @@
+/** A small cluster publishes fewer batches while it is idle in a group, or busy. What people follow still comes at once. */
+import { describe, expect, test } from 'vitest';
+import type { RoomProtocolName } from '#protocols/registry.ts';
+import { present } from '../../setup/present.ts';
+import type { Person } from '../person.ts';
+import type { SimulatedRoom } from '../simulated-room.ts';
+import { press, startLying } from './helpers/actions.ts';
+import { peopleInGroup, splitIntoGroups } from './helpers/groups.ts';
+import {
+  convictedNamesOn,
+  peopleExcept,
+  replicaSummaryOf,
+  seatOn,
+  sessionOf,
+  storeOn,
+  viewOf,
+  waitForLeader,
+} from './helpers/screen.ts';
+import { watchWrite } from './helpers/slow-write.ts';
+import { inLobby, inRoom, plainDevices, waitFor } from './helpers/story.ts';
+
+const protocols = ['raft', 'pbft'] as const;
+
+/** How many batches of the replica of `owner` reach `viewer` in the next ten seconds. Meanwhile no seat may turn grey. */
+async function countBatches(room: SimulatedRoom, owner: Person, viewer: Person): Promise<number> {
+  let count = 0;
+  const stop = sessionOf(viewer).listen((event) => {
+    if (event.type === 'steps' && event.from === sessionOf(owner).id) count++;
+  });
+  for (let i = 0; i < 40; i++) {
+    await room.pass(250);
+    expect(viewOf(viewer).seats.filter(({ stale }) => stale)).toEqual([]);
+  }
+  stop();
+  return count;
+}
+
+/** Plays `story` with the three phones of a group that does not write. */
+function inIdleGroup(
+  protocol: RoomProtocolName,
+  story: (room: SimulatedRoom, phones: readonly Person[]) => Promise<void>,
+): Promise<void> {
+  return inLobby(
+    async (room) => {
+      await splitIntoGroups(room, protocol, [3, 3]);
+      const phones = peopleInGroup(room, 1);
+      void present(phones[0]?.screen).facilitatorActions.keepWriting(false);
+      await room.pass(5_000);
+      await story(room, phones);
+    },
+    { people: plainDevices(7) },
+  );
+}
+
+describe('an idle group', () => {
+  test.each(protocols)(
+    'under %s reports half as often, until a phone opens its inspector',
+    (protocol) =>
+      inIdleGroup(protocol, async (room, phones) => {
+        const [owner, viewer] = [present(phones[0]), present(phones[1])];
+        expect(await countBatches(room, owner, viewer)).toBeLessThanOrEqual(5);
+        present(viewer.screen).setInspecting(true);
+        await room.pass(3_000);
+        expect(await countBatches(room, owner, viewer)).toBeGreaterThanOrEqual(9);
+      }),
+  );
+
+  test.each([0, 500, 1_000, 1_500])('shows the timers run out after a crash at %i ms', (waitMs) =>
+    inIdleGroup('raft', async (room, phones) => {
+      const leader = await waitForLeader(room, phones);
+      const others = peopleExcept(phones, leader);
+      const viewer = present(others[0]);
+      const { term } = replicaSummaryOf(viewer);
+      await room.pass(waitMs);
+      await press(room, leader, 'Crash');
+      await waitFor(room, 5_000, () => viewOf(viewer).seats.some(({ timer }) => timer));
+      expect(replicaSummaryOf(viewer).term).toBe(term);
+      await waitForLeader(room, others);
+    }),
+  );
+});
+
+describe('a busy cluster', () => {
+  const four = { people: plainDevices(4) };
+  const startLoad = (writer: Person, durationMs: number): void =>
+    void present(sessionOf(writer).run).load({ inFlight: 2, durationMs, prefix: 'load' });
+
+  test.each(protocols)('under %s reports once a second, and plays the next write', (protocol) =>
+    inRoom(
+      async (room, [ana, ben, cleo]) => {
+        await waitForLeader(room, room.people);
+        const stores = new Map(room.people.map((one) => [one, 0]));
+        for (const one of room.people)
+          sessionOf(one).listen(({ type }) => {
+            if (type === 'store') stores.set(one, present(stores.get(one)) + 1);
+          });
+        startLoad(ana, 12_000);
+        await room.pass(2_000);
+        expect(await countBatches(room, ben, cleo)).toBeLessThanOrEqual(11);
+        expect(Math.min(...stores.values())).toBeGreaterThanOrEqual(10);
+        await room.pass(1_200);
+        expect(storeOn(cleo)).toEqual(storeOn(ana));
+        expect(seatOn(cleo, ana)?.summary?.commitIndex).toBe(replicaSummaryOf(ana).commitIndex);
+        const { names, falseDots } = await watchWrite(room, ben, 'soup');
+        expect(names.length).toBeGreaterThanOrEqual(4);
+        expect(falseDots).toEqual([]);
+      },
+      { ...four, protocol },
+    ),
+  );
+
+  test('shows a change of leader at once', () =>
+    inRoom(async (room) => {
+      const leader = await waitForLeader(room, room.people);
+      const [heir, viewer] = peopleExcept(room.people, leader);
+      startLoad(leader, 10_000);
+      await room.pass(2_000);
+      const roles: string[] = [];
+      const to = sessionOf(present(heir)).id;
+      sessionOf(present(viewer)).listen((event) => {
+        if (event.type === 'steps' && event.from === to) roles.push(event.batch.summary.role);
+      });
+      await waitFor(room, 2_000, () => roles.length > 0);
+      sessionOf(leader).controls.perform({
+        type: 'operate',
+        operation: { type: 'transferLeadership', to },
+      });
+      await waitFor(room, 500, () => roles.includes('leader'));
+    }, four));
+
+  test('convicts a liar on every screen', () =>
+    inRoom(
+      async (room) => {
+        const liar = await waitForLeader(room, room.people);
+        const others = peopleExcept(room.people, liar);
+        startLoad(present(others[0]), 10_000);
+        await room.pass(2_000);
+        await startLying(room, liar, { what: 'PB1', to: others.slice(0, 1) });
+        await waitFor(room, 5_000, () =>
+          others.every((one) => convictedNamesOn(one).includes(liar.name) && viewOf(one).lie),
+        );
+      },
+      { ...four, protocol: 'pbft' },
+    ));
+});

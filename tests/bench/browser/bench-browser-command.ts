@@ -82,6 +82,14 @@ const benchmarks = () => [
     .addOption(repeat())
     .action(running((run) => run.measureDemo)),
 
+  benchmark('group', 'Five phones in a group: their downloads and processor time', {
+    details:
+      'A lecturer splits a hall, over plain http. The bytes are those of one phone with an empty cache. The processor time is that of the phones’ whole browser, divided by five: first the group writes by itself, and then each person also writes every five seconds.',
+  })
+    .addOption(protocol('raft,pbft'))
+    .addOption(repeat())
+    .action(running((run) => run.measureGroup)),
+
   benchmark('home', 'The first page, while its cluster runs and while it rests')
     .addOption(repeat())
     .action(running((run) => run.measureHome)),

@@ -8,6 +8,7 @@ import { demoButtons } from '../../e2e/helpers/demo.ts';
 import { benchCommits, commitProtocols } from './commits.ts';
 import { benchDemo } from './demo.ts';
 import { benchFirstScreen } from './first-screen.ts';
+import { benchGroup, groupNames, groupProtocols } from './group.ts';
 import { benchHall, hallPeopleMin, missedTargets } from './hall/bench-hall.ts';
 import { attackNames } from './hall/attacks.ts';
 import { benchHostileKeys, missedHostileTargets } from './hall/bench-hostile.ts';
@@ -120,6 +121,18 @@ export async function* measureDemo(url: string, options: Pick<RoomOptions, 'prot
     const n = demoButtons[protocol].tabs;
     const done = showRepetitions(protocol, n, repeat);
     yield { of: protocol, n, row: await benchDemo(url, protocol, { repeat, done }) };
+  }
+}
+
+export async function* measureGroup(
+  url: string,
+  options: Pick<RoomOptions, 'protocol'> & Repeated,
+) {
+  const { repeat } = options;
+  const n = groupNames.length;
+  for (const protocol of chosenProtocols(options, groupProtocols)) {
+    const done = showRepetitions(protocol, n, repeat);
+    yield { of: protocol, n, row: await benchGroup(url, protocol, { repeat, done }) };
   }
 }
 

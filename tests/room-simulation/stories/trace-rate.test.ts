@@ -1,4 +1,4 @@
-/** A small cluster publishes fewer batches while it is idle in a group, or busy. What people follow still comes at once. */
+/** A small cluster publishes fewer batches in a group, or while it is busy. What people follow still comes at once. */
 import { describe, expect, test } from 'vitest';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { present } from '../../setup/present.ts';
@@ -21,52 +21,53 @@ import { inLobby, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 
 const protocols = ['raft', 'pbft'] as const;
 
-/** How many batches of the replica of `owner` reach `viewer` in the next ten seconds. Meanwhile no seat may turn grey. */
-async function countBatches(room: SimulatedRoom, owner: Person, viewer: Person): Promise<number> {
-  let count = 0;
+/** The times of the batches of `owner` that `viewer` gets in the next ten seconds. Meanwhile no seat may turn grey. */
+async function batchTimes(room: SimulatedRoom, owner: Person, viewer: Person): Promise<number[]> {
+  const times: number[] = [];
   const stop = sessionOf(viewer).listen((event) => {
-    if (event.type === 'steps' && event.from === sessionOf(owner).id) count++;
+    if (event.type === 'steps' && event.from === sessionOf(owner).id) times.push(event.batch.at);
   });
   for (let i = 0; i < 40; i++) {
     await room.pass(250);
     expect(viewOf(viewer).seats.filter(({ stale }) => stale)).toEqual([]);
   }
   stop();
-  return count;
+  return times;
 }
 
-/** Plays `story` with the three phones of a group that does not write. */
-function inIdleGroup(
+const longestPauseSeconds = (times: readonly number[]): number =>
+  Math.round(Math.max(...times.slice(1).map((at, i) => at - present(times[i]))) / 1_000);
+
+/** Plays `story` with the three phones of a group. */
+function inGroup(
   protocol: RoomProtocolName,
   story: (room: SimulatedRoom, phones: readonly Person[]) => Promise<void>,
 ): Promise<void> {
   return inLobby(
     async (room) => {
       await splitIntoGroups(room, protocol, [3, 3]);
-      const phones = peopleInGroup(room, 1);
-      void present(phones[0]?.screen).facilitatorActions.keepWriting(false);
       await room.pass(5_000);
-      await story(room, phones);
+      await story(room, peopleInGroup(room, 1));
     },
     { people: plainDevices(7) },
   );
 }
 
-describe('an idle group', () => {
+describe('a group', () => {
   test.each(protocols)(
-    'under %s reports half as often, until a phone opens its inspector',
+    'under %s reports heartbeats half as often, until a phone opens its inspector',
     (protocol) =>
-      inIdleGroup(protocol, async (room, phones) => {
+      inGroup(protocol, async (room, phones) => {
         const [owner, viewer] = [present(phones[0]), present(phones[1])];
-        expect(await countBatches(room, owner, viewer)).toBeLessThanOrEqual(5);
+        expect(longestPauseSeconds(await batchTimes(room, owner, viewer))).toBe(2);
         present(viewer.screen).setInspecting(true);
         await room.pass(3_000);
-        expect(await countBatches(room, owner, viewer)).toBeGreaterThanOrEqual(9);
+        expect(longestPauseSeconds(await batchTimes(room, owner, viewer))).toBe(1);
       }),
   );
 
   test.each([0, 500, 1_000, 1_500])('shows the timers run out after a crash at %i ms', (waitMs) =>
-    inIdleGroup('raft', async (room, phones) => {
+    inGroup('raft', async (room, phones) => {
       const leader = await waitForLeader(room, phones);
       const others = peopleExcept(phones, leader);
       const viewer = present(others[0]);
@@ -96,7 +97,7 @@ describe('a busy cluster', () => {
           });
         startLoad(ana, 12_000);
         await room.pass(2_000);
-        expect(await countBatches(room, ben, cleo)).toBeLessThanOrEqual(11);
+        expect((await batchTimes(room, ben, cleo)).length).toBeLessThanOrEqual(11);
         expect(Math.min(...stores.values())).toBeGreaterThanOrEqual(10);
         await room.pass(1_200);
         expect(storeOn(cleo)).toEqual(storeOn(ana));

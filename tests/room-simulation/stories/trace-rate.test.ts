@@ -86,7 +86,7 @@ describe('a busy cluster', () => {
   const startLoad = (writer: Person, durationMs: number): void =>
     void present(sessionOf(writer).run).load({ inFlight: 2, durationMs, prefix: 'load' });
 
-  test.each(protocols)('under %s reports once a second, and plays the next write', (protocol) =>
+  test.each(protocols)('under %s reports less often, and plays the next write', (protocol) =>
     inRoom(
       async (room, [ana, ben, cleo]) => {
         await waitForLeader(room, room.people);
@@ -97,8 +97,8 @@ describe('a busy cluster', () => {
           });
         startLoad(ana, 12_000);
         await room.pass(2_000);
-        expect((await batchTimes(room, ben, cleo)).length).toBeLessThanOrEqual(11);
-        expect(Math.min(...stores.values())).toBeGreaterThanOrEqual(10);
+        expect((await batchTimes(room, ben, cleo)).length).toBeLessThanOrEqual(26);
+        expect(Math.min(...stores.values())).toBeGreaterThanOrEqual(20);
         await room.pass(1_200);
         expect(storeOn(cleo)).toEqual(storeOn(ana));
         expect(seatOn(cleo, ana)?.summary?.commitIndex).toBe(replicaSummaryOf(ana).commitIndex);

@@ -12,6 +12,7 @@ import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
 import type { TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
 import {
   busyCommands,
+  busyMs,
   TracePublisher,
   routineTraceEventsMax,
 } from '#runtime/tab/replica/trace-publisher.ts';
@@ -106,18 +107,18 @@ describe('the trace of a replica', () => {
     expect(made.dueAfterMs(5_000)).toBe(2_000);
   });
 
-  test('leaves the writes of a busy replica to the regular report, but not a new note or the last write', () => {
+  test('collects the writes of a busy replica for longer, but not a new note or the last write', () => {
     const { made, numbers } = publisher();
     for (const number of range(1, busyCommands.burst)) made.add(applying(number, 1), 0);
     expect(made.dueAfterMs(0)).toBe(0);
     for (const number of range(11, 500)) made.add(applying(number, 1), 0);
-    expect(made.dueAfterMs(0)).toBe(1_000);
-    expect(made.dueAfterMs(500)).toBe(0);
+    expect(made.dueAfterMs(0)).toBe(busyMs);
+    expect(made.dueAfterMs(busyMs)).toBe(0);
     made.add(noted(501), 0);
     expect(made.dueAfterMs(0)).toBe(0);
     expect(numbers()).toContain(501);
     made.add(noted(502), 0);
-    expect(made.dueAfterMs(0), 'a note of the same kind waits').toBe(1_000);
+    expect(made.dueAfterMs(0), 'a note of the same kind waits').toBe(busyMs);
     expect(numbers()).toEqual([502]);
   });
 

@@ -139,7 +139,7 @@ describe('a replica', () => {
     screen.waits = [];
     screen.steps = [];
     screen.runUntil(9_000);
-    expect(screen.waits.length).toBeGreaterThan(90);
+    expect(screen.waits.length).toBeGreaterThan(45);
     expect(Math.max(...screen.waits)).toBeLessThan(200);
     const late = screen.steps.filter(({ isLate }) => isLate);
     expect(new Set(late.map(({ from }) => from))).toEqual(new Set([ben]));

@@ -5,7 +5,7 @@
  * Of many routine events, a batch shows only the newest, and screens count the missing ones: a full trace of a busy
  * replica took as much work as the replica itself. Notes of a replica (an election, a refusal) are not routine and are
  * sent at once, unless the protocol makes such a note with every decision. A write is sent as soon as screens can read
- * it, but the writes and checkpoints of a busy replica wait for the regular report.
+ * it, but the writes and checkpoints of a busy replica are collected for longer.
  */
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -37,8 +37,11 @@ export const regularMs = { full: 1_000, brief: 2_000 } as const;
  * write that fast, and nobody can follow it on a screen.
  */
 export const busyCommands = { perSecond: 10, burst: 10 } as const;
-/** A replica is no longer busy this long after its last command at the latest, in ms. Screens wait longer for a cause. */
-const busyMsMax = 500;
+/**
+ * The interval of a busy replica's batches, and how long it stays busy without commands, in ms. Screens wait a second
+ * for the causes of a step, so the next batch still comes in time if one is lost.
+ */
+export const busyMs = 400;
 /** The minimum interval of batches that other replicas trigger, because a liar could trigger one with every message. */
 const followMs = 20;
 /** The maximum number of non-routine events queued for the next batch: about as many as one batch can hold. */
@@ -95,7 +98,7 @@ export class TracePublisher<M, S, N> {
     if (this.#voters > limits.smallRoomMax) {
       return isNotable ? (this.#voters * 1_000) / batchesPerSecond : regularMs.brief;
     }
-    if (now < this.#busyUntil && !this.#hasNews) return regularMs.full;
+    if (now < this.#busyUntil && !this.#hasNews) return busyMs;
     if (isNotable) return 0;
     if (this.#hasWork) return this.#characters / charactersPerMs;
     return this.isShownInFull || now >= this.#arcShownAt ? regularMs.full : regularMs.brief;
@@ -147,7 +150,7 @@ export class TracePublisher<M, S, N> {
   #countCommand(now: number): void {
     const commandMs = 1_000 / busyCommands.perSecond;
     const before = Math.max(this.#busyUntil, now - busyCommands.burst * commandMs);
-    this.#busyUntil = Math.min(before + commandMs, now + busyMsMax);
+    this.#busyUntil = Math.min(before + commandMs, now + busyMs);
   }
 
   /**

@@ -4,7 +4,7 @@ import { hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import {
   signedTextsOf,
-  policyTermsProblem,
+  policyProblem,
   type SignedPolicy,
   type RoomIdentity,
   type SignedText,
@@ -40,7 +40,7 @@ export const isPolicySigned = (
   room: RoomIdentity,
   verify: SignedTextVerifier,
 ): boolean =>
-  policyTermsProblem(policy, room) === null &&
+  policyProblem(policy, room) === null &&
   signedTextsOf(policy).every((one) => isValid(one, verify));
 
 /**

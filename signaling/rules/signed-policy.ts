@@ -15,7 +15,7 @@
 import { hexToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 
 /** With these limits the longest policy has 53 kB, and fits into one message to the signaling server. */
 export const policyLimits = {
@@ -179,22 +179,14 @@ export function policyOutranks(a: SignedPolicy, b: SignedPolicy | null): boolean
 const isByFounder = (policy: SignedPolicy): boolean =>
   policy.signerKey === policy.delegation.founderKey;
 
-/** Why `policy` is invalid for `room`, or `null`. The caller must also verify its {@link signedTextsOf}. */
-export function policyProblem(policy: SignedPolicy, room: RoomIdentity): string | null {
-  // With a key of small order, one signature is valid for every text.
-  const keys = [...new Set([policy.delegation.founderKey, policy.signerKey])];
-  const hasValidKeys = (): boolean => keys.every((key) => isAcceptableKey(hexToBytes(key)));
-  return policyTermsProblem(policy, room) ?? (hasValidKeys() ? null : 'an invalid key');
-}
-
 /** Names a room. Rooms of different founders may have the same code. */
 export interface RoomIdentity {
   readonly code: string;
   readonly founder: string;
 }
 
-/** Like {@link policyProblem}, but skips the key check, which takes milliseconds. The server has a faster check. */
-export function policyTermsProblem(policy: SignedPolicy, room: RoomIdentity): string | null {
+/** Why `policy` is invalid for `room`, or `null`. The caller must also check the keys and signatures of its {@link signedTextsOf}. */
+export function policyProblem(policy: SignedPolicy, room: RoomIdentity): string | null {
   const { delegation, door } = policy;
   if (delegation.room !== room.code) return 'an order for another room';
   if (founderOf(delegation) !== room.founder) return 'an order of another founder';

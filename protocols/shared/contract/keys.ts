@@ -12,7 +12,8 @@ export function memberIdOf(publicKey: Uint8Array): MemberId {
 /**
  * Whether a member may join with this key. Refuses keys of small order, since one signature can be valid for many
  * messages, and also mixed-order keys and non-canonical encodings: honest key pairs never have them. Check a key where
- * it is first seen; signature verification itself follows ZIP215.
+ * it is first seen; signature verification itself follows ZIP215. This costs a scalar multiplication, so a tab calls it
+ * through `Cryptography.isAcceptableKey`, which has a cache.
  */
 export function isAcceptableKey(publicKey: Uint8Array): boolean {
   try {

@@ -144,8 +144,8 @@ export const limits = {
    * quorum.
    */
   recentAggregates: { keysMax: 64, signaturesMax: 64, charactersMax: 1_024 },
-  /** Clients' keys remembered as checked: checking a new one takes a millisecond. */
-  clientKeysMax: 1_024,
+  /** A thread's cache of checked public keys: checking a new one takes a millisecond, and anybody can make up keys. */
+  checkedKeysMax: 1_024,
   /** Envelopes waiting for a replica that is paused, frozen or slow. Above this the oldest is dropped. */
   inboxEnvelopesMax: 8_192,
 } as const;

@@ -19,6 +19,7 @@ import type { HostEnvironment, OutgoingMessages } from '#runtime/host/environmen
 import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
+import { createKeyCheck } from '#runtime/host/crypto/key-check.ts';
 import { runInTimeSlice } from '#runtime/host/time-slices.ts';
 import type { BenchedProtocol } from './benched-protocols.ts';
 import { serviceForLoad, benchRequestOf } from './closed-loop.ts';
@@ -127,7 +128,7 @@ export class Ed25519Cluster<M, S, N> {
     const replica = create(context);
     const verifier = new EpochVerifier(this.#domain, this.#keys, {
       verify: countedVerify,
-      runInTimeSlice,
+      isAcceptableKey: createKeyCheck(runInTimeSlice),
     });
     const host = new ReplicaHost(replica, this.#environment(self), {
       self,

@@ -6,6 +6,7 @@ import { createEd25519Sign, createEd25519Verify } from '#runtime/host/crypto/ed2
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
 import { loadSodium } from '#runtime/host/crypto/sodium.ts';
 import { bytesToHex } from '@noble/hashes/utils.js';
+import { createKeyCheck } from '#runtime/host/crypto/key-check.ts';
 import { runInTimeSlice } from '#runtime/host/time-slices.ts';
 
 export type SignatureCosts = Readonly<Record<string, number>>;
@@ -42,7 +43,10 @@ export async function signatureCosts(times: number): Promise<SignatureCosts> {
       for (const body of bodies) signed.push(await signer.sign(body));
     });
     const verify = createEd25519Verify(maybe, () => library);
-    const verifier = new EpochVerifier(domain, keys, { verify, runInTimeSlice });
+    const verifier = new EpochVerifier(domain, keys, {
+      verify,
+      isAcceptableKey: createKeyCheck(runInTimeSlice),
+    });
     await took(`verify, ${name}`, async () => {
       for (const statement of signed) await verifier.verify(statement);
     });

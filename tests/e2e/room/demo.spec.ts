@@ -22,6 +22,7 @@ import { closeDetails } from '../helpers/details.ts';
 import { expect, test as base } from '../helpers/fixtures.ts';
 import { tabAt, buttonNamed, enterName, press, waitCommitted, writeKey } from '../helpers/room.ts';
 import { readRoomView } from '../helpers/screen.ts';
+import { watchWakeVideos } from '../helpers/wake-video.ts';
 
 const test = base.extend<{ /** The first page, in a browser that blocks pop-ups. */ strict: Page }>(
   {
@@ -82,9 +83,10 @@ async function followSuggestions(page: Page): Promise<void> {
 }
 
 test(
-  'one press runs Raft in three tabs, each with a title and an icon',
+  'one press runs Raft in three tabs, each with a title and an icon, and only the first with a video',
   { tag: '@tabs' },
   async ({ page }) => {
+    const videoEventsOf = await watchWakeVideos(page.context());
     await page.goto('/');
     const tabs = await runDemo(page, 'raft');
     await expectAllCommit(tabs);
@@ -99,6 +101,8 @@ test(
     await press(buttonNamed(other, 'Crash'));
     await expect(other).toHaveTitle(`${name} · crashed · Synod`);
     await expect(iconOf(other)).toHaveAttribute('href', /^data:image\/svg/);
+    await expect.poll(() => videoEventsOf(page)).toContain('seeked');
+    expect(tabs.slice(1).flatMap(videoEventsOf)).toEqual([]);
 
     await page.goBack();
     await expect(buttonNamed(page, demoButtons.raft.label)).toBeVisible();

@@ -1,24 +1,37 @@
-/** The silent video, under the page's real policy. Whether it keeps a screen on, only a real phone can show. */
+/**
+ * The silent video, under the page's real policy. Whether it keeps a screen on, only a real phone can show.
+ * demo.spec.ts tests that only one tab of a demo plays it.
+ */
+import type { Page } from '@playwright/test';
 import { expect, test } from '../helpers/fixtures.ts';
 import { followLink } from '../helpers/navigation.ts';
 import { startEpoch, startRoom } from '../helpers/room.ts';
+import { watchWakeVideos } from '../helpers/wake-video.ts';
 
-test('without a wake lock, a video plays for as long as the tab has a seat', async ({ page }) => {
-  const events: string[] = [];
-  await page.exposeFunction('noteVideoEvent', (type: string) => events.push(type));
-  await page.addInitScript(() => {
-    Reflect.deleteProperty(Navigator.prototype, 'wakeLock');
-    const note = ({ type }: Event) => void Reflect.get(window, 'noteVideoEvent')(type);
-    HTMLVideoElement.prototype.play = function () {
-      for (const type of ['playing', 'seeked', 'pause']) this.addEventListener(type, note);
-      return HTMLMediaElement.prototype.play.call(this);
-    };
-  });
+/** Playwright keeps every page visible, so this only tells the page otherwise. */
+const setVisibility = (page: Page, state: DocumentVisibilityState) =>
+  page.evaluate((value) => {
+    Object.defineProperties(document, {
+      visibilityState: { value, configurable: true },
+      hidden: { value: value === 'hidden', configurable: true },
+    });
+    document.dispatchEvent(new Event('visibilitychange'));
+  }, state);
+
+test('without a wake lock, a video plays for as long as the tab is visible and has a seat', async ({
+  page,
+}) => {
+  const eventsOf = await watchWakeVideos(page.context());
+  const lastChange = () => eventsOf(page).findLast((type) => type !== 'seeked');
   await startRoom(page, 'Ana');
-  expect(events).toEqual([]);
+  expect(eventsOf(page)).toEqual([]);
   await startEpoch({ tabs: [{ name: 'Ana', page }] });
-  await expect.poll(() => events).toEqual(expect.arrayContaining(['playing', 'seeked']));
-  expect(events).not.toContain('pause');
+  await expect.poll(() => eventsOf(page)).toEqual(expect.arrayContaining(['playing', 'seeked']));
+  expect(eventsOf(page)).not.toContain('pause');
+  await setVisibility(page, 'hidden');
+  await expect.poll(lastChange).toBe('pause');
+  await setVisibility(page, 'visible');
+  await expect.poll(lastChange).toBe('playing');
   await followLink(page, '#/rooms');
-  await expect.poll(() => events).toContain('pause');
+  await expect.poll(lastChange).toBe('pause');
 });

@@ -14,6 +14,7 @@ import type { HostEnvironment } from '#runtime/host/environment.ts';
 import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
+import { createKeyCheck } from '#runtime/host/crypto/key-check.ts';
 import { runInTimeSlice } from '#runtime/host/time-slices.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
@@ -99,7 +100,10 @@ class Cluster {
       if (isStatement && bytesToHex(key) === bytesToHex(publicKey)) this.ownVerified++;
       return Promise.resolve(true);
     };
-    const verifier = new EpochVerifier(domain, keys, { verify, runInTimeSlice });
+    const verifier = new EpochVerifier(domain, keys, {
+      verify,
+      isAcceptableKey: createKeyCheck(runInTimeSlice),
+    });
     const sign = (text: Uint8Array) => {
       const short = utf8ToBytes(`${self} ${new TextDecoder().decode(text).slice(-60)}`);
       return Promise.resolve(Uint8Array.from({ length: 64 }, (_, i) => short[i] ?? 0));

@@ -3,6 +3,7 @@ import { ed25519 } from '@noble/curves/ed25519.js';
 import { expect } from 'vitest';
 import { sharedSecretOf } from '#runtime/host/crypto/key-agreement.ts';
 import { createIdentity } from '#runtime/room/seats/identity.ts';
+import { weakMembers } from '../../runtime/room/weak-keys.ts';
 import { present } from '../../setup/present.ts';
 import { range, type ContractTest } from './platform-test-rig.ts';
 
@@ -38,6 +39,15 @@ export function cryptographySuite(test: ContractTest): void {
       crypto.verify(publicKey, message.subarray(1), Uint8Array.of(...signature, 1)),
     ]);
     expect(verdicts).toEqual(range(6).map(() => false));
+  });
+
+  test('an honest key is acceptable and a weak one is not, also the second time', async ({
+    platform,
+  }) => {
+    const keys = [createIdentity(platform), ...weakMembers].map(({ publicKey }) => publicKey);
+    const check = () => Promise.all(keys.map(platform.crypto.isAcceptableKey));
+    const results = [true, false, false, false];
+    expect([await check(), await check()]).toEqual([results, results]);
   });
 
   test('both ends agree on a secret, and a bad key gives none', async ({ platform }) => {

@@ -159,6 +159,7 @@ const clientBoot: Extract<ToClientWorker, { type: 'boot' }> = {
   type: 'boot',
   self: clientId(r(0), '00000001'),
   secretKey: new Uint8Array(32),
+  publicKey: new Uint8Array(32),
   epoch: { cluster: 'c', voters: [r(0)], timing: profiles.wifi } as unknown as EpochConfig,
   domain: null,
   backupsWatchRequests: false,

@@ -89,3 +89,19 @@ test('a thread checks one signature after the other, and a timer waits for the c
   await scheduler.run(100);
   expect(events).toEqual(['check at 7', 'timer at 7', 'check at 15']);
 });
+
+test('each thread pays for its first check of a key, and for no later one', async () => {
+  const { world, scheduler, device } = bench();
+  const page = new SimulatedThread(device());
+  const key = new Uint8Array(32);
+  const tookMs: number[] = [];
+  for (const thread of [page, new SimulatedThread(page.device, page)]) {
+    const { isAcceptableKey } = world.keys.cryptographyFor(thread);
+    for (let i = 0; i < 2; i++) {
+      const begun = scheduler.now;
+      void isAcceptableKey(key).then(() => tookMs.push(Math.floor(scheduler.now - begun)));
+      await scheduler.run(100);
+    }
+  }
+  expect(tookMs).toEqual([5, 0, 5, 0]);
+});

@@ -31,6 +31,17 @@ test.each(withLog)('%s: all write at once without WebAssembly, and depose nobody
   }),
 );
 
+test.each(withLog)(
+  '%s: a page checks the key of each member once, and a worker checks none',
+  (protocol) =>
+    inClass({ protocol, seats: 7, seed: 1 }, async (room) => {
+      await allWrite(room, protocol);
+      const [, ...guests] = room.people.map(({ device }) => device.keyChecks);
+      // A guest also checks its own key, in the roster.
+      expect(guests).toEqual(Array.from({ length: 6 }, () => ({ page: 7, worker: 0 })));
+    }),
+);
+
 test.each(['raft', 'pbft', 'hotstuff'] as const)(
   '%s: after a stall, a write is answered within 4 s once the channels deliver',
   (protocol) =>

@@ -21,6 +21,8 @@ export interface ProcessorCosts {
   readonly taskMs: number;
   readonly page: SignatureCosts;
   readonly worker: SignatureCosts;
+  /** For each public key that a thread checks, unless it has the result in its cache. */
+  readonly keyCheckMs: number;
   /** For other work on a curve, such as a key agreement. A pairing of BLS pays only this too, which is far too little. */
   readonly curveMs: number;
 }
@@ -101,6 +103,8 @@ export class SimulatedDevice {
   /** What the clients on this device were promised, also those whose tabs have gone. */
   readonly acknowledgedPuts: AcknowledgedPut[] = [];
   readonly answeredGets: AnsweredGet[] = [];
+  /** How many checks of public keys its threads have computed. */
+  readonly keyChecks = { page: 0, worker: 0 };
   readonly #seed: number;
   readonly #draws = new Map<string, number>();
   #sleep: { readonly since: number; readonly tasks: (() => void)[] } | null = null;

@@ -9,6 +9,7 @@ import {
 } from 'node:crypto';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
+import { createKeyCheck } from '#runtime/host/crypto/key-check.ts';
 import { createTimeSlices } from '#runtime/host/time-slices.ts';
 import type { ProcessorCosts } from './device.ts';
 import type { SimulatedThread } from './thread.ts';
@@ -20,15 +21,24 @@ const pkcs8Heads = {
 };
 
 /** Each function resolves to the result of `compute` after the time that such work takes. */
-type Delays = Record<'sign' | 'verify' | 'agree' | 'other', <T>(compute: () => T) => Promise<T>>;
+type Delays = Record<
+  'sign' | 'verify' | 'agree' | 'checkKey' | 'other',
+  <T>(compute: () => T) => Promise<T>
+>;
 
-/** Each result comes in a later task, as WebCrypto's do. The thread stays free. */
+/** The thread stays free. Each result comes in a later task, as WebCrypto's do, but the check of a key takes no time. */
 function delaysBeside(thread: SimulatedThread): Delays {
   const after =
     (ms: number) =>
     <T>(compute: () => T): Promise<T> =>
       new Promise((resolve) => thread.post(ms, () => resolve(compute())));
-  return { sign: after(0.25), verify: after(0.25), agree: after(0.25), other: after(4) };
+  return {
+    sign: after(0.25),
+    verify: after(0.25),
+    agree: after(0.25),
+    checkKey: (compute) => Promise.resolve(compute()),
+    other: after(4),
+  };
 }
 
 /** The thread does the work itself. It signs at once, and does the rest in time slices. */
@@ -46,6 +56,7 @@ function delaysOn(thread: SimulatedThread, costs: ProcessorCosts): Delays {
     sign: (compute) => thread.compute(signMs).then(compute),
     verify: sliced(verifyMs),
     agree: sliced(costs.curveMs),
+    checkKey: sliced(costs.keyCheckMs),
     other: sliced(costs.curveMs),
   };
 }
@@ -84,6 +95,10 @@ export class SimulatedKeys {
         }),
       verify: (publicKey, message, signature) =>
         delays.verify(() => this.#isValid(publicKey, message, signature)),
+      isAcceptableKey: createKeyCheck((check) => {
+        thread.device.keyChecks[thread.kind]++;
+        return delays.checkKey(check);
+      }),
       createAgree: (secretKey) => {
         let own: KeyObject | undefined;
         return (publicKey) =>

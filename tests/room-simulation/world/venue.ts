@@ -22,6 +22,7 @@ const cheapPhone: ProcessorCosts = {
   page: { signMs: 3, verifyMs: 7 },
   // libsodium
   worker: { signMs: 0.32, verifyMs: 0.8 },
+  keyCheckMs: 5,
   curveMs: 5.5,
 };
 

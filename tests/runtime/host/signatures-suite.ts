@@ -22,12 +22,10 @@ import {
 } from '#runtime/host/crypto/ed25519.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
 import type { Signer } from '#runtime/host/crypto/signer.ts';
+import { createKeyCheck } from '#runtime/host/crypto/key-check.ts';
 import { runInTimeSlice } from '#runtime/host/time-slices.ts';
-import {
-  mixedOrderKey,
-  signWithSmallOrderNonce,
-  smallOrderKeys,
-} from '../room/signature-vectors.ts';
+import { signWithSmallOrderNonce, smallOrderKeys } from '../room/signature-vectors.ts';
+import { weakMembers } from '../room/weak-keys.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 const domain = { protocol: 'pbft', version: 1, cluster: 'ab'.repeat(32), epoch: 2 };
@@ -70,7 +68,10 @@ class CountingVerifier {
       return verify(key, message, signature);
     };
     const keys = new Map([ana, ben].map(({ id, key }) => [id, key]));
-    this.verifier = new EpochVerifier(domain, keys, { verify: counted, runInTimeSlice });
+    this.verifier = new EpochVerifier(domain, keys, {
+      verify: counted,
+      isAcceptableKey: createKeyCheck(runInTimeSlice),
+    });
   }
 }
 
@@ -196,9 +197,14 @@ export function signaturesSuite(webCrypto: SubtleCrypto): void {
         const client = clientId(memberIdOf(publicKey), '00000001');
         expect(await verifier().verifyRequest({ ...request, client, proof })).toBe(false);
       }
-      const proof = { key: bytesToHex(mixedOrderKey), signature: '00'.repeat(64) };
-      const client = clientId(memberIdOf(mixedOrderKey), '00000001');
-      expect(await verifier().verifyRequest({ ...request, client, proof })).toBe(false);
+      for (const weak of nonEmpty(weakMembers)) {
+        const signer = createEpochSigner({ ...weak, self: weak.id }, domain);
+        const signed = await signer.signRequest({
+          ...request,
+          client: clientId(weak.id, '00000001'),
+        });
+        expect(await verifier().verifyRequest(signed)).toBe(false);
+      }
     });
 
     test('a signature is verified only once, alone or inside other statements', async () => {

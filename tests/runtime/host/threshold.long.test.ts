@@ -53,8 +53,8 @@ const genesis: Genesis = {
 const epoch = epochSettingOf(genesis);
 const signersOf = (of = epoch): Promise<Signer[]> =>
   Promise.all(
-    people.map(({ id, secretKey }) =>
-      signerForEpoch({ self: id, secretKey, epoch: of }, browserThreadPlatform),
+    people.map(({ id, publicKey, secretKey }) =>
+      signerForEpoch({ self: id, publicKey, secretKey, epoch: of }, browserThreadPlatform),
     ),
   );
 const real = await signersOf();

@@ -17,8 +17,9 @@ import { meshLimits } from '#runtime/mesh/limits.ts';
 import { LoopbackHub } from '#runtime/mesh/loopback.ts';
 import { PlainClock, type Clock } from '#runtime/platform/clock.ts';
 import { ManualClock } from './manual-clock.ts';
-import { newSortedTestKeys, verifyEd25519, type TestKeys } from './test-member.ts';
+import { newSortedTestKeys, checkKey, verifyEd25519, type TestKeys } from './test-member.ts';
 import { flushPendingTasks, waitUntil } from './wait-until.ts';
+import { weakMembers } from '../room/weak-keys.ts';
 import { createMessagePorts } from './message-ports.ts';
 
 let a: TestKeys;
@@ -45,6 +46,7 @@ function options(keys: TestKeys, overrides: Partial<HandshakeOptions> = {}): Han
     room: 'ABCDEF',
     signer: keys,
     verify: verifyEd25519,
+    isAcceptableKey: checkKey,
     incarnation: 1,
     admits: () => true,
     clock: new PlainClock(),
@@ -237,8 +239,17 @@ describe('keys', () => {
     const key = Uint8Array.from(hex.match(/../g) ?? [], (byte) => parseInt(byte, 16));
     expect(bytesToHex(key)).toBe(hex);
     expect(isAcceptableKey(key)).toBe(false);
-    const hello = newHandshakeHello(key, { incarnation: 1 });
-    expect(decodeHello(encodeHello(hello))).toBe(null);
+  });
+
+  test.each(weakMembers)('a valid proof for a key $kind is refused', async (weak) => {
+    const meetWeak = async (ours: HandshakeOptions) => {
+      const [mine, other] = await channelPair(a.id, weak.id);
+      void shake(other, options(weak));
+      return shake(mine, ours);
+    };
+    expect(await meetWeak(options(a))).toMatchObject({ why: 'it could not prove its key' });
+    const careless = options(a, { isAcceptableKey: () => Promise.resolve(true) });
+    expect(await meetWeak(careless)).toMatchObject({ type: 'proved' });
   });
 
   test('an honest key is accepted', () => {

@@ -9,6 +9,7 @@ import {
   patternBytes,
   sectionOfKind,
   TestMember,
+  checkKey,
   verifyEd25519,
   type TestKeys,
 } from './test-member.ts';
@@ -244,6 +245,7 @@ describe('a mesh', () => {
       room: 'ABCDEF',
       signer,
       verify: verifyEd25519,
+      isAcceptableKey: checkKey,
       incarnation: 1,
       clock,
       timeoutClock: clock,

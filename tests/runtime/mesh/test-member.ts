@@ -1,5 +1,6 @@
 /** Members for the tests of the links: real keys, real handshakes. */
-import { memberIdOf } from '#protocols/shared/contract/keys.ts';
+import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
+import type { KeyCheck } from '#runtime/host/crypto/key-check.ts';
 import type { HelloSigner, HelloVerifier } from '#runtime/mesh/hello.ts';
 import { ed25519 } from '@noble/curves/ed25519.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -31,6 +32,8 @@ export function newSortedTestKeys(count: number): TestKeys[] {
 export const verifyEd25519: HelloVerifier = (publicKey, message, signature) =>
   Promise.resolve(ed25519.verify(signature, message, publicKey));
 
+export const checkKey: KeyCheck = (publicKey) => Promise.resolve(isAcceptableKey(publicKey));
+
 export interface ReceivedSection {
   readonly from: MemberId;
   readonly section: FrameSection;
@@ -53,6 +56,7 @@ export class TestMember {
       room: 'ABCDEF',
       signer: keys,
       verify: verifyEd25519,
+      isAcceptableKey: checkKey,
       incarnation: 1,
       clock,
       timeoutClock: clock,

@@ -5,9 +5,10 @@ import { guardQueueMs, type MessageGuard } from '#runtime/room/guard/guard.ts';
 import { RoomMessenger } from '#runtime/room/relays/messenger.ts';
 import { isRelayAsk } from '#runtime/room/relays/relay-ask.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
-import { newTestKeys, verifyEd25519, type TestKeys } from '../mesh/test-member.ts';
+import { newTestKeys, checkKey, verifyEd25519, type TestKeys } from '../mesh/test-member.ts';
 import { flushPendingTasks, waitUntil } from '../mesh/wait-until.ts';
 import { createPermissiveGuard, textSection, textOfSection } from './text-sections.ts';
+import { weakMembers } from './weak-keys.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
 
@@ -51,6 +52,7 @@ class Tab {
       clock: network.clock,
       signer: keys,
       verify: verifyEd25519,
+      isAcceptableKey: checkKey,
       incarnation: 1,
       knows: (member) => network.tabs.has(member),
       guard: this.guard,
@@ -130,6 +132,16 @@ describe('messages along the tree', () => {
       expect(tab.received).toEqual([`${leaf.id} here`]);
     }
     expect(side.messages).toBe(before);
+  });
+
+  test.each(weakMembers)('are refused if the author has a key $kind', async (weak) => {
+    const author = new Tab(network, weak);
+    const [reader] = tabs;
+    network.chain(author, reader);
+    author.messenger.broadcast(textSection('steps', 'leader'));
+    await flushPendingTasks();
+    expect(reader.received).toEqual([]);
+    expect([...reader.guard.budgets.refused.keys()]).toEqual([weak.id]);
   });
 
   test('a relay can drop a message, but cannot change it', async () => {

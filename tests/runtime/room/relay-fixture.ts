@@ -38,6 +38,7 @@ export class RelayTestMember extends TestMember {
       incarnation,
       // No handshakes: they have their own tests, and would take most of the time here.
       verify: () => Promise.resolve(true),
+      isAcceptableKey: () => Promise.resolve(true),
     });
     this.#device = device;
     const { mesh } = this;

@@ -13,6 +13,7 @@ import {
 } from '#runtime/room/epoch/genesis.ts';
 import { createIdentity, createIdentitySigner } from '#runtime/room/seats/identity.ts';
 import { signInitialConfig } from './sign-initial-config.ts';
+import { weakMembers } from './weak-keys.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 
@@ -20,7 +21,10 @@ const ana = createIdentity(browserThreadPlatform);
 const ben = createIdentity(browserThreadPlatform);
 const room = 'K7PQ2X';
 const named = { platform: browserThreadPlatform, code: room, founder: ana.id };
-const seat = ({ id, publicKey }: typeof ana, name: string): Genesis['roster'][number] => ({
+const seat = (
+  { id, publicKey }: Pick<typeof ana, 'id' | 'publicKey'>,
+  name: string,
+): Genesis['roster'][number] => ({
   id,
   publicKey: bytesToHex(publicKey),
   name,
@@ -92,6 +96,36 @@ describe('a room config', () => {
     expect(await roomConfigProblem(await signed({ roster: [stolen] }), named)).toContain(
       'roster whose ids',
     );
+    const { roomConfig: known } = await signed();
+    expect(await roomConfigProblem(await signed({ roster: [stolen] }), named, known)).toContain(
+      'roster whose ids',
+    );
+  });
+});
+
+describe.each(weakMembers)('a room config is refused with a key $kind', (weak) => {
+  test('as its founder', async () => {
+    const config = await signInitialConfig(room, {}, weak);
+    expect(await roomConfigProblem(config, { ...named, founder: weak.id })).toContain(
+      'false signature',
+    );
+  });
+
+  test('as the signer of its genesis', async () => {
+    const signer = await createIdentitySigner(browserThreadPlatform, ana);
+    const config = await signInitialConfig(
+      room,
+      { genesis: await signGenesis(genesis, weak) },
+      signer,
+    );
+    expect(await roomConfigProblem(config, named)).toContain('genesis with a false signature');
+  });
+
+  test('in its roster, also beside seats that are known', async () => {
+    const config = await signed({ roster: [...genesis.roster, seat(weak, 'Eva')] });
+    const { roomConfig: known } = await signed();
+    expect(await roomConfigProblem(config, named)).toContain('roster whose ids');
+    expect(await roomConfigProblem(config, named, known)).toContain('roster whose ids');
   });
 });
 

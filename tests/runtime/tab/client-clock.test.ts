@@ -30,6 +30,7 @@ function waitingClient(rate: ClockRate) {
     type: 'boot',
     self: clientId(r(0), '00000001'),
     secretKey: new Uint8Array(32),
+    publicKey: new Uint8Array(32),
     epoch: epoch as unknown as EpochConfig,
     domain: null,
     backupsWatchRequests: false,

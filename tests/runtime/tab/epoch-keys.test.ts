@@ -47,14 +47,11 @@ test('[K8] the domain has the full genesis digest, the epoch, the protocol and i
 test('members of one epoch accept each other’s statements, but none of other epochs', async () => {
   const epoch = epochSettingOf(genesis);
   const verifier = verifierForEpoch(epoch, browserThreadPlatform);
-  const signer = await signerForEpoch(
-    { self: ana.id, secretKey: ana.secretKey, epoch },
-    browserThreadPlatform,
-  );
+  const signer = await signerForEpoch({ self: ana.id, ...ana, epoch }, browserThreadPlatform);
   expect(await verifier.verify(await signer.sign(vote))).toBe(true);
   const next = epochSettingOf({ ...genesis, epoch: 4 });
   const elsewhere = await signerForEpoch(
-    { self: ana.id, secretKey: ana.secretKey, epoch: next },
+    { self: ana.id, ...ana, epoch: next },
     browserThreadPlatform,
   );
   expect(await verifier.verify(await elsewhere.sign(vote))).toBe(false);
@@ -65,10 +62,7 @@ test('members of one epoch accept each other’s statements, but none of other e
 
 test('somebody outside the roster can send requests, but no statements', async () => {
   const epoch = epochSettingOf(genesis);
-  const guest = await signerForEpoch(
-    { self: zoe.id, secretKey: zoe.secretKey, epoch },
-    browserThreadPlatform,
-  );
+  const guest = await signerForEpoch({ self: zoe.id, ...zoe, epoch }, browserThreadPlatform);
   const request = {
     client: clientId(zoe.id, '00000001'),
     seq: 1,

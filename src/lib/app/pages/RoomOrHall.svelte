@@ -44,9 +44,16 @@
       (view?.header.phase === 'running' && view.header.seated)
     );
   });
+  const wakeMethod = $derived.by(() => {
+    if (!mustStayAwake) return 'none';
+    // The tabs of a demo share one device, so the founder's video is enough, until a lesson may make another the wall.
+    const [person] = app.screens.all;
+    if (!person?.view?.header.isDemo || person.lessons.isOn) return 'lock or video';
+    return person.session.id === person.session.founder ? 'lock or video' : 'lock';
+  });
   $effect(() => {
-    app.lifecycle.keepScreenOn(mustStayAwake);
-    return () => app.lifecycle.keepScreenOn(false);
+    app.lifecycle.keepScreenOn(wakeMethod);
+    return () => app.lifecycle.keepScreenOn('none');
   });
 </script>
 

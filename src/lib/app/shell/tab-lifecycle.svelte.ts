@@ -1,7 +1,7 @@
 /** Performs the effects of the tab's lifecycle (tab/lifecycle.ts), and keeps the screen on. */
 import type { RoomConnection } from '#runtime/connection/room-connection.ts';
 import { stepTabLifecycle, type TabEffect, type TabState } from '#runtime/tab/lifecycle.ts';
-import { ScreenWakeLock } from '#runtime/tab/wake-lock.ts';
+import { ScreenWakeLock, type WakeMethod } from '#runtime/tab/wake-lock.ts';
 import type { PagePlatform, TabEvent } from '#runtime/platform/platform.ts';
 
 const noteReadKey = 'synod-screen-note';
@@ -42,8 +42,8 @@ export class TabLifecycle {
   }
 
   /** Keeps the screen on while this tab runs a replica, or takes part in a lesson or a group. */
-  keepScreenOn(held: boolean): void {
-    this.#screen.setWanted(held);
+  keepScreenOn(method: WakeMethod): void {
+    this.#screen.setMethod(method);
   }
 
   onPress(): void {

@@ -17,6 +17,7 @@ import {
   type HelloSigner,
   type HelloVerifier,
 } from './hello.ts';
+import type { KeyCheck } from '#runtime/host/crypto/key-check.ts';
 import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import type { Channel } from './channel.ts';
 import { encodeByeFrame, decodeByeReason } from './control-frames.ts';
@@ -29,6 +30,7 @@ export interface HandshakeOptions {
   readonly room: string;
   readonly signer: HelloSigner;
   readonly verify: HelloVerifier;
+  readonly isAcceptableKey: KeyCheck;
   readonly incarnation: number;
   readonly admits: AdmissionCheck;
   /** Clock for the time limit. */
@@ -161,7 +163,10 @@ export class Handshake {
     this.#restartTimer();
     const { peer } = transcript;
     const message = handshakeProofMessage(transcript, peer.id);
-    const good = await this.options.verify(peer.publicKey, message, signature);
+    const { isAcceptableKey, verify } = this.options;
+    // Anybody can sign for a key of small order.
+    const good =
+      (await isAcceptableKey(peer.publicKey)) && (await verify(peer.publicKey, message, signature));
     if (this.#ended) return;
     if (!good) return this.#refuse('it could not prove its key');
     this.#proofGood = true;

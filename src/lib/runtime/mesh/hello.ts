@@ -9,7 +9,7 @@
  * | proof | signature (64) |
  * | ready | nothing: the other side's proof was valid |
  */
-import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { concatBytes, randomBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -83,16 +83,14 @@ export function encodePaddedHello(hello: HandshakeHello): Bytes {
   return frame;
 }
 
-/** Parses a hello. Returns `null` if it is malformed, or has a weak key for which anybody could sign. */
+/** Parses a hello. Returns `null` if it is malformed. Its key is checked later, with the proof. */
 export function decodeHello(frame: Uint8Array): HandshakeHello | null {
   if (![helloBytes, meshLimits.paddedHelloBytes].includes(frame.byteLength)) return null;
   if (frame[0] !== frameType.hello || frame[1] !== version) return null;
   const view = new DataView(frame.buffer, frame.byteOffset);
   const incarnation = view.getBigUint64(incarnationAt, true);
   const publicKey = frame.slice(keyAt, nonceAt);
-  if (incarnation > BigInt(limits.integerMax) || !isAcceptableKey(publicKey)) {
-    return null;
-  }
+  if (incarnation > BigInt(limits.integerMax)) return null;
   return {
     id: memberIdOf(publicKey),
     publicKey,

@@ -19,6 +19,7 @@ import type {
   FrameSection,
   SendOutcome,
 } from './transport.ts';
+import type { KeyCheck } from '#runtime/host/crypto/key-check.ts';
 import type { CloseReason } from './close-reasons.ts';
 
 export interface MeshOptions {
@@ -27,6 +28,7 @@ export interface MeshOptions {
   readonly room: string;
   readonly signer: HelloSigner;
   readonly verify: HelloVerifier;
+  readonly isAcceptableKey: KeyCheck;
   /** Number of this page load. Grows with each load of the same member. */
   readonly incarnation: number;
   /** Called for every hello, before any proof. Admits everybody if absent. */
@@ -157,6 +159,7 @@ export class Mesh implements MeshTransport {
         room,
         signer,
         verify,
+        isAcceptableKey: this.options.isAcceptableKey,
         incarnation,
         clock: timeoutClock,
         admits: this.options.admits ?? (() => true),

@@ -49,6 +49,7 @@ export function openConnectedMember(given: ConnectedMemberOptions): ConnectedMem
     room: code,
     signer: seat.signer,
     verify: crypto.verify,
+    isAcceptableKey: crypto.isAcceptableKey,
     incarnation: seat.pageIncarnation,
     admits: (member): true | CloseReason => {
       if (session.guard.budgets.isMuted(member.id)) return mutedCloseReason;

@@ -12,11 +12,7 @@ import {
   BlsScheme,
   createBlsShareSigner,
 } from '#runtime/host/crypto/bls.ts';
-import {
-  createEpochSigner,
-  EpochVerifier,
-  createSigningKey,
-} from '#runtime/host/crypto/signatures.ts';
+import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
 import type { Signer, ThresholdJobRunner } from '#runtime/host/crypto/signer.ts';
 import { createThresholdShareSigner, ThresholdBls } from '#runtime/host/crypto/threshold-bls.ts';
 import { runThresholdJob } from '#runtime/host/crypto/threshold.ts';
@@ -31,6 +27,7 @@ export function signingDomainOf({ protocol, genesis, number }: EpochConfig): Sig
 
 export interface EpochSignerOptions {
   readonly self: MemberId;
+  readonly publicKey: Uint8Array;
   readonly secretKey: Uint8Array;
   readonly epoch: EpochConfig;
   /** The verifier of the same replica. */
@@ -42,9 +39,9 @@ export async function signerForEpoch(
   options: EpochSignerOptions,
   { crypto }: Platform,
 ): Promise<Signer> {
-  const { self, secretKey, epoch, verifier = null } = options;
+  const { self, publicKey, secretKey, epoch, verifier = null } = options;
   const { deal, voters, shareKeys } = epoch;
-  const holder = await createSigningKey(self, secretKey, crypto);
+  const holder = { self, publicKey, sign: await crypto.createSign(secretKey) };
   const own = shareKeys.length > 0 ? createBlsShareSigner(secretKey).share : undefined;
   const share = deal ? createThresholdShareSigner(deal, voters.indexOf(self), secretKey) : own;
   return createEpochSigner(

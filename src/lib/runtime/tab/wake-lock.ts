@@ -5,9 +5,17 @@ import { SilentVideo } from './silent-video.ts';
 const wakeLock = (): WakeLock | undefined =>
   (navigator as { readonly wakeLock?: WakeLock }).wakeLock;
 
+/**
+ * How a tab keeps the screen on. A wake lock costs nothing, but the fallback video takes about 2 % of a core.
+ * - `none`: the screen may turn off.
+ * - `lock`: only with a wake lock.
+ * - `lock or video`: with the video if the browser has no wake lock.
+ */
+export type WakeMethod = 'none' | 'lock' | 'lock or video';
+
 export class ScreenWakeLock {
   readonly #refused: () => void;
-  #wanted = false;
+  #method: WakeMethod = 'none';
   #isRequesting = false;
   #held: WakeLockSentinel | null = null;
   /** The fallback that keeps the screen on in a browser without the Wake Lock API. */
@@ -21,36 +29,40 @@ export class ScreenWakeLock {
     this.#refused = refused;
   }
 
-  setWanted(wanted: boolean): void {
-    this.#wanted = wanted;
-    if (wanted) return void this.reacquire();
+  setMethod(method: WakeMethod): void {
+    this.#method = method;
+    if (method !== 'lock or video') this.#video?.pause();
+    if (this.#isWanted) return void this.reacquire();
     void this.#held?.release();
     this.#held = null;
-    this.#video?.pause();
+  }
+
+  get #isWanted(): boolean {
+    return this.#method !== 'none';
   }
 
   /** Call this during every user gesture, even before the screen must stay on: the fallback video needs a gesture. */
   onPress(): void {
     if (wakeLock()) return;
     this.#video ??= new SilentVideo();
-    if (this.#wanted) this.#video.play();
+    if (this.#method === 'lock or video') this.#video.play();
   }
 
   /** Requests the lock again. Browsers release it whenever the page is hidden. */
   async reacquire(): Promise<void> {
     const isHeld = this.#held !== null && !this.#held.released;
-    if (!this.#wanted || isHeld || this.#isRequesting || document.visibilityState === 'hidden')
+    if (!this.#isWanted || isHeld || this.#isRequesting || document.visibilityState === 'hidden')
       return;
     this.#isRequesting = true;
     try {
       const lock = wakeLock();
       if (lock) this.#held = await lock.request('screen');
-      else {
+      else if (this.#method === 'lock or video') {
         this.#video ??= new SilentVideo();
         this.#video.play();
         this.#refused();
       }
-      if (!this.#wanted) await this.#held?.release();
+      if (!this.#isWanted) await this.#held?.release();
     } catch {
       // Browsers always deny the lock to a hidden page, so that case is not reported.
       if (!document.hidden) this.#refused();

@@ -78,6 +78,8 @@ export type ToReplicaWorker =
       readonly self: ReplicaId;
       /** The replica's secret key: a 32-byte Ed25519 seed. */
       readonly secretKey: Uint8Array;
+      /** Its public key. To derive it, a new worker would need 30 ms. */
+      readonly publicKey: Uint8Array;
       readonly epoch: EpochConfig;
       /** The state the epoch starts from; `null` for an empty one. */
       readonly base: StoreSnapshot | null;
@@ -277,6 +279,8 @@ export type ToClientWorker =
       readonly self: ClientId;
       /** The secret key of the member that owns this client. */
       readonly secretKey: Uint8Array;
+      /** Its public key. To derive it, a new worker would need 30 ms. */
+      readonly publicKey: Uint8Array;
       readonly epoch: EpochConfig;
       /**
        * The domain of the client's signatures; `null` if it does not sign. The page supplies this and the following

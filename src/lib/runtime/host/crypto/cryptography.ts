@@ -7,12 +7,15 @@ import {
   type Ed25519Verify,
 } from './ed25519.ts';
 import { createKeyAgreement, type KeyAgreement } from './key-agreement.ts';
+import { createKeyCheck, type KeyCheck } from './key-check.ts';
 import type { SodiumSource } from './sodium.ts';
 
 /** Signing, verification and key agreement. Each `secretKey` is the 32-byte seed of RFC 8032. */
 export interface Cryptography {
   createSign(secretKey: Uint8Array): Promise<Ed25519Sign>;
   readonly verify: Ed25519Verify;
+  /** A key from outside must pass this before its signatures count: `verify` accepts weak keys. */
+  readonly isAcceptableKey: KeyCheck;
   createAgree(secretKey: Uint8Array): KeyAgreement;
   /** Schedules other slow computations, such as BLS pairings. */
   readonly runInTimeSlice: RunInTimeSlice;
@@ -29,6 +32,7 @@ export const cryptographyOf = (
 ): Cryptography => ({
   createSign: (secretKey) => createEd25519Sign(secretKey, subtle, sodium),
   verify: createEd25519Verify(subtle, sodium),
+  isAcceptableKey: createKeyCheck(runInTimeSlice),
   createAgree: (secretKey) => createKeyAgreement(secretKey, subtle),
   runInTimeSlice,
 });

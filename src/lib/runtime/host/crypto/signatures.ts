@@ -1,11 +1,9 @@
 /** Signs and verifies the statements and requests of one epoch with Ed25519, in a tab. */
-import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
-import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import {
   notYetSigned,
   requestText,
@@ -32,16 +30,6 @@ export interface SigningKey {
   readonly sign: Ed25519Sign;
   /** Creates this member's signature share of `text`. Present only in protocols with signature shares. */
   readonly share?: (text: string, body: Statement) => string;
-}
-
-/** @param secretKey the 32-byte seed of the Ed25519 key of `self` */
-export async function createSigningKey(
-  self: MemberId,
-  secretKey: Uint8Array,
-  crypto: Pick<Cryptography, 'createSign'>,
-): Promise<SigningKey> {
-  const sign = await crypto.createSign(secretKey);
-  return { self, publicKey: ed25519.getPublicKey(secretKey), sign };
 }
 
 /**
@@ -82,20 +70,13 @@ interface Claim {
   readonly text: string;
 }
 
-/** The cached check of a client's public key. The roster may lack the key, and a forwarded request can bring a new one. */
-interface ClientKey {
-  readonly owner: MemberId;
-  /** Whether the key passes `isAcceptableKey`, as every member's key must. */
-  readonly acceptable: MaybePromise<boolean>;
-}
-
 /** Verifies signatures with the roster's keys. It assumes that all `keys` are acceptable and match their members' ids. */
 export class EpochVerifier implements Verifier {
   declare readonly aggregates?: AggregateVerifier;
   declare readonly threshold?: ThresholdJobRunner;
   readonly #domain: SigningDomain;
   readonly #keys: ReadonlyMap<MemberId, string>;
-  readonly #crypto: Pick<Cryptography, 'verify' | 'runInTimeSlice'>;
+  readonly #crypto: Pick<Cryptography, 'verify' | 'isAcceptableKey'>;
   readonly #statements = new SignatureCache(limits.recentStatements);
   readonly #requests = new SignatureCache(limits.recentRequests);
   /** Verifications in progress, by signature, to avoid duplicates: many senders forward the same signature at once. */
@@ -103,14 +84,12 @@ export class EpochVerifier implements Verifier {
     string,
     { readonly claim: Claim; readonly isGood: Promise<boolean> }
   >();
-  /** The cache of checked client keys, by public key in hex. */
-  readonly #clientKeys = new BoundedMap<string, ClientKey>(limits.clientKeysMax);
 
   /** @param keys each member's public key, as 64 hex digits. */
   constructor(
     domain: SigningDomain,
     keys: ReadonlyMap<MemberId, string>,
-    crypto: Pick<Cryptography, 'verify' | 'runInTimeSlice'>,
+    crypto: Pick<Cryptography, 'verify' | 'isAcceptableKey'>,
     shares: Pick<Verifier, 'aggregates' | 'threshold'> = {},
   ) {
     Object.assign(this, shares);
@@ -137,12 +116,16 @@ export class EpochVerifier implements Verifier {
     const text = textOrNull(() => requestText(this.#domain, request));
     if (text === null || !isHex(key, 64)) return false;
     if (this.#requests.has(key, signature, text)) return true;
-    const clientKey = this.#clientKeyOf(key, ownerOf(request.client));
-    return clientKey !== null && this.#checkRequest({ key, signature, text }, clientKey);
+    const owner = ownerOf(request.client);
+    const claim = { key, signature, text };
+    if (this.#keys.get(owner) === key) return this.#check(claim, this.#requests);
+    return memberIdOf(hexToBytes(key)) === owner && this.#checkWithKey(claim);
   }
 
-  async #checkRequest(claim: Claim, { acceptable }: ClientKey): Promise<boolean> {
-    return (await acceptable) && this.#check(claim, this.#requests);
+  /** Checks the request of a client outside the roster. A forwarded request can bring a key that the page has not seen. */
+  async #checkWithKey(claim: Claim): Promise<boolean> {
+    const isAcceptable = await this.#crypto.isAcceptableKey(hexToBytes(claim.key));
+    return isAcceptable && this.#check(claim, this.#requests);
   }
 
   #check(claim: Claim, recent: SignatureCache): Promise<boolean> {
@@ -164,19 +147,6 @@ export class EpochVerifier implements Verifier {
     );
     if (good) recent.add(key, signature, text);
     return good;
-  }
-
-  /** Checks a client's key, and caches the result. Returns `null` if the id `owner` does not derive from `key`. */
-  #clientKeyOf(key: string, owner: MemberId): ClientKey | null {
-    const known = this.#clientKeys.get(key);
-    if (known) return known.owner === owner ? known : null;
-    if (memberIdOf(hexToBytes(key)) !== owner) return null;
-    const acceptable =
-      this.#keys.get(owner) === key ||
-      this.#crypto.runInTimeSlice(() => isAcceptableKey(hexToBytes(key)));
-    const clientKey = { owner, acceptable };
-    this.#clientKeys.set(key, clientKey);
-    return clientKey;
   }
 }
 

@@ -3,7 +3,7 @@
  * Members follow the newest one and pass it on to everybody they meet. So no order can get lost, and a latecomer needs
  * only one message. Its signed policy proves the signer's right, and says who may enter (signaling/rules/signed-policy.ts).
  */
-import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import * as v from 'valibot';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -332,24 +332,28 @@ async function nextEpochProblem(
   return rosterKeysProblem(draft.roster, known, checker);
 }
 
-const isSigned = (
+/** Also checks the key: with one of small order, one signature is valid for every text. */
+async function isSigned(
   { publicKey, text, signature }: SignedText,
-  { platform }: RoomChecker,
-): Promise<boolean> =>
-  platform.crypto.verify(hexToBytes(publicKey), utf8ToBytes(text), hexToBytes(signature));
+  { platform: { crypto } }: RoomChecker,
+): Promise<boolean> {
+  const key = hexToBytes(publicKey);
+  if (!(await crypto.isAcceptableKey(key))) return false;
+  return crypto.verify(key, utf8ToBytes(text), hexToBytes(signature));
+}
 
+/** Checks the keys of those seats that `known` does not have in exactly this form. */
 async function rosterKeysProblem(
   roster: readonly RosterSeat[],
   known: RoomConfig | null,
   { platform }: RoomChecker,
 ): Promise<string | null> {
-  if (isSame(roster, known?.next?.draft.roster)) return null;
-  const honest = roster.every(({ id, publicKey }) => {
+  const checked = [...(known?.genesis?.genesis.roster ?? []), ...(known?.next?.draft.roster ?? [])];
+  const unchecked = roster.filter((seat) => !checked.some((other) => isSame(seat, other)));
+  for (const { id, publicKey, name, shareKey } of unchecked) {
     const key = hexToBytes(publicKey);
-    return memberIdOf(key) === id && isAcceptableKey(key);
-  });
-  if (!honest) return 'a roster whose ids are not those of its keys';
-  for (const { publicKey, name, shareKey } of roster) {
+    if (memberIdOf(key) !== id || !(await platform.crypto.isAcceptableKey(key)))
+      return 'a roster whose ids are not those of its keys';
     const problem = shareKey && (await shareKeyProblem(publicKey, shareKey, platform.crypto));
     if (problem) return `a roster with ${name}: ${problem}`;
   }

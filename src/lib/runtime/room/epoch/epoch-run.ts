@@ -103,8 +103,12 @@ export class EpochRun {
     this.lostWrites = new LostWriteTracker(seat, this.setting.cluster, () => {
       if (!this.#over.signal.aborted) emit({ type: 'lostWrites' });
     });
-    const { id: self, secretKey } = seat.identity;
-    this.#client = new ClientMachine(platform, { self, secretKey, epoch: this.setting }, emit);
+    const { id: self, publicKey, secretKey } = seat.identity;
+    this.#client = new ClientMachine(
+      platform,
+      { self, publicKey, secretKey, epoch: this.setting },
+      emit,
+    );
   }
 
   /** Whether this tab's replica is a member of the cluster, voter or learner. */
@@ -143,11 +147,11 @@ export class EpochRun {
     const [state] = await Promise.all([base(this.#over.signal), this.lostWrites.load()]);
     clock.clear(late);
     if (this.#over.signal.aborted) return;
-    const { id: self, secretKey } = this.#seat.identity;
+    const { id: self, publicKey, secretKey } = this.#seat.identity;
     this.#base = state;
     this.machine = new ReplicaMachine(
       this.#platform,
-      { self, secretKey, epoch: this.setting, base: state },
+      { self, publicKey, secretKey, epoch: this.setting, base: state },
       (event) => this.#onMachineEvent(event),
     );
     this.machine.setFrozen(this.#frozen);

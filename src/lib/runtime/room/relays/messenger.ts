@@ -8,9 +8,9 @@
  * content with a valid signature is the author's.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { isAcceptableKey } from '#protocols/shared/contract/keys.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import type { KeyCheck } from '#runtime/host/crypto/key-check.ts';
 import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import type { HelloSigner, HelloVerifier } from '#runtime/mesh/hello.ts';
 import type { MeshTransport, FrameSection } from '#runtime/mesh/transport.ts';
@@ -45,6 +45,7 @@ export interface MessengerOptions {
   readonly clock: Clock;
   readonly signer: HelloSigner;
   readonly verify: HelloVerifier;
+  readonly isAcceptableKey: KeyCheck;
   /** The number of this page load. */
   readonly incarnation: number;
   /**
@@ -204,7 +205,7 @@ export class RoomMessenger {
     this.#checking.set(from, checking + 1);
     const isGood = verify(publicKey, relayedBytesToSign(bytes, room), signature);
     this.#inOrder = this.#inOrder.then(async () => {
-      const good = (await isGood) && this.#hasGoodKey(message);
+      const good = (await isGood) && (await this.#hasGoodKey(message));
       this.#checking.set(from, (this.#checking.get(from) ?? 1) - 1);
       // Run the handler outside this promise chain, or one exception would block all later messages.
       if (good) queueMicrotask(() => this.#admit(message, from));
@@ -212,9 +213,9 @@ export class RoomMessenger {
     });
   }
 
-  #hasGoodKey({ author, publicKey }: RelayedMessage): boolean {
+  async #hasGoodKey({ author, publicKey }: RelayedMessage): Promise<boolean> {
     if (this.#keys.has(author)) return true;
-    if (!isAcceptableKey(publicKey)) return false;
+    if (!(await this.#options.isAcceptableKey(publicKey))) return false;
     this.#keys.set(author, publicKey);
     return true;
   }

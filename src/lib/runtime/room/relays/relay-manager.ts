@@ -110,6 +110,7 @@ export class RelayManager {
       clock,
       signer: seat.signer,
       verify: options.platform.crypto.verify,
+      isAcceptableKey: options.platform.crypto.isAcceptableKey,
       incarnation: seat.pageIncarnation,
       // The signaling server does not know the bots: the room config names them.
       knows: (id) => knows(id) || options.now().tabs.has(id),

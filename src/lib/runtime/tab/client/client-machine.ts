@@ -33,6 +33,7 @@ export interface ClientMachineOptions {
   readonly self: MemberId;
   /** The 32-byte seed of its Ed25519 key. */
   readonly secretKey: Uint8Array;
+  readonly publicKey: Uint8Array;
   readonly epoch: EpochConfig;
 }
 
@@ -48,7 +49,7 @@ export class ClientMachine {
   /** Starts a new session in a new worker. */
   constructor(
     platform: MemberPlatform,
-    { self, secretKey, epoch }: ClientMachineOptions,
+    { self, publicKey, secretKey, epoch }: ClientMachineOptions,
     emit: (event: ClientMachineEvent) => void,
   ) {
     this.#platform = platform;
@@ -66,6 +67,7 @@ export class ClientMachine {
       type: 'boot',
       self: this.id,
       secretKey,
+      publicKey,
       epoch,
       domain: protocol.signed ? signingDomainOf(epoch) : null,
       repliesNeeded: protocol.repliesNeeded(n, epoch.switches),

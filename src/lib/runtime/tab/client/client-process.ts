@@ -15,7 +15,7 @@ import {
 import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { commandBytesOf } from '#protocols/shared/contract/service/command-size.ts';
 import { RequestSigner } from '#runtime/host/crypto/request-signer.ts';
-import { createEpochSigner, createSigningKey } from '#runtime/host/crypto/signatures.ts';
+import { createEpochSigner } from '#runtime/host/crypto/signatures.ts';
 import type { AddressedReply } from '#runtime/host/environment.ts';
 import { decodeReplies, encodeJson, isHostileDecodeError } from '#runtime/host/wire.ts';
 import { ReadReceipts } from '../flow-control.ts';
@@ -180,12 +180,12 @@ export class ClientProcess {
 
   #start(boot: Boot): void {
     this.#boot = boot;
-    const { self, secretKey, epoch, domain, repliesNeeded, quorum } = boot;
+    const { self, publicKey, secretKey, epoch, domain, repliesNeeded, quorum } = boot;
     const own = ownerOf(self);
     if (domain) {
-      const signer = createSigningKey(own, secretKey, this.#platform.crypto).then((holder) =>
-        createEpochSigner(holder, domain),
-      );
+      const signer = this.#platform.crypto
+        .createSign(secretKey)
+        .then((sign) => createEpochSigner({ self: own, publicKey, sign }, domain));
       this.#signing = signer.then((one) => new RequestSigner(one));
     }
     // The tab's own replica comes first. Each client rotates the others differently, to spread the load of watchers.

@@ -34,6 +34,7 @@ export interface ReplicaMachineOptions {
   readonly self: ReplicaId;
   /** The 32-byte seed of its Ed25519 key. */
   readonly secretKey: Uint8Array;
+  readonly publicKey: Uint8Array;
   readonly epoch: EpochConfig;
   /** The state the epoch starts from; `null` for an empty one. */
   readonly base: StoreSnapshot | null;

@@ -1,6 +1,8 @@
 /** The evidence in one epoch of a saved run. It is verified against the genesis, as a watcher in the room would do. */
+import { hexToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { isAcceptableKey } from '#protocols/shared/contract/keys.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { EvidenceArchive } from '#runtime/room/accountability/evidence-archive.ts';
 import { epochSettingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
@@ -22,6 +24,8 @@ export class PlaybackEvidence {
   /** Verifies and stores the evidence; `null` in a protocol without signatures. */
   readonly #archive: EvidenceArchive | null;
   readonly #events: EvidenceEvent[] = [];
+  /** Whether no seat has a weak key, for which anybody could sign. The first piece of evidence has it checked. */
+  #hasAcceptableKeys: boolean | undefined;
 
   constructor(genesis: Genesis, name: EvidenceContext['name'], proposals: ProposalIndex) {
     this.#proposals = proposals;
@@ -56,11 +60,14 @@ export class PlaybackEvidence {
   async offer(from: MemberId, message: unknown): Promise<readonly EvidenceEvent[]> {
     const { success, output } = v.safeParse(roomMessageSchema, message, { abortEarly: true });
     if (!success) return [];
+    const { roster } = this.#context.genesis;
+    this.#hasAcceptableKeys ??= roster.every((seat) => isAcceptableKey(hexToBytes(seat.publicKey)));
+    if (!this.#hasAcceptableKeys) return [];
     try {
       if (output.type === 'evidence') this.#archive?.offer(from, output.evidence, output);
       if (output.type === 'fork') this.#archive?.offerFork(from, output);
     } catch {
-      // Verification may throw, because the keys in a file's genesis have not been validated.
+      // Verification may throw, because the BLS keys in a file's genesis have not been validated.
       return [];
     }
     // Let the analysis of the fork finish. It waits for no replica here, so one turn of the event loop is enough.

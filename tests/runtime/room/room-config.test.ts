@@ -1,7 +1,11 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import { describe, expect, test } from 'vitest';
-import { roomConfigProblem, signGenesis } from '#runtime/room/config/room-config.ts';
+import { describe, expect, test, vi } from 'vitest';
+import {
+  roomConfigProblem,
+  signGenesis,
+  signRoomConfig,
+} from '#runtime/room/config/room-config.ts';
 import {
   clusterIdOf,
   genesisDigest,
@@ -77,6 +81,23 @@ describe('a room config', () => {
     expect(await roomConfigProblem(forged, named)).toContain('did not write');
   });
 
+  test('needs only one signature check under a known delegation, but a changed one is verified', async () => {
+    const verify = vi.fn(browserThreadPlatform.crypto.verify);
+    const counted = { ...named, platform: { crypto: { ...browserThreadPlatform.crypto, verify } } };
+    const signer = await createIdentitySigner(browserThreadPlatform, ana);
+    const known = await signInitialConfig(room, {}, signer);
+    const { delegation, door } = known.policy;
+    const next = await signRoomConfig(known.roomConfig, { delegation, door, number: 1 }, signer);
+    expect(await roomConfigProblem(next, counted, known)).toBeNull();
+    expect(verify).toHaveBeenCalledOnce();
+    const forged = await signRoomConfig(
+      known.roomConfig,
+      { delegation: { ...delegation, deputies: [ben.id] }, door, number: 1 },
+      await createIdentitySigner(browserThreadPlatform, ben),
+    );
+    expect(await roomConfigProblem(forged, named, known)).toContain('false signature');
+  });
+
   test('whose genesis has a false signature is not', async () => {
     const founding = await signGenesis(
       genesis,
@@ -96,7 +117,7 @@ describe('a room config', () => {
     expect(await roomConfigProblem(await signed({ roster: [stolen] }), named)).toContain(
       'roster whose ids',
     );
-    const { roomConfig: known } = await signed();
+    const known = await signed();
     expect(await roomConfigProblem(await signed({ roster: [stolen] }), named, known)).toContain(
       'roster whose ids',
     );
@@ -123,7 +144,7 @@ describe.each(weakMembers)('a room config is refused with a key $kind', (weak) =
 
   test('in its roster, also beside seats that are known', async () => {
     const config = await signed({ roster: [...genesis.roster, seat(weak, 'Eva')] });
-    const { roomConfig: known } = await signed();
+    const known = await signed();
     expect(await roomConfigProblem(config, named)).toContain('roster whose ids');
     expect(await roomConfigProblem(config, named, known)).toContain('roster whose ids');
   });

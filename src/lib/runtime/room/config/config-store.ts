@@ -121,11 +121,7 @@ export class RoomConfigStore {
   /** Handles a room config from another member. Resolves to what is wrong with it, `null` if nothing is. */
   async offer(signed: SignedRoomConfig): Promise<string | null> {
     if (!this.#isNewer(signed.policy)) return null;
-    const problem = await roomConfigProblem(
-      signed,
-      this.#options,
-      this.#newest?.roomConfig ?? null,
-    );
+    const problem = await roomConfigProblem(signed, this.#options, this.#newest);
     if (problem) return problem;
     if (this.#options.group?.allows(signed) === false)
       return 'an order that this room does not allow';
@@ -155,7 +151,7 @@ export class RoomConfigStore {
   /** Whether a policy that came without its config is signed and is not older than the one that this tab follows. */
   async isCurrentPolicy(policy: SignedPolicy): Promise<boolean> {
     if (this.#newest && policyOutranks(this.#newest.policy, policy)) return false;
-    return (await signedPolicyProblem(policy, this.#options)) === null;
+    return (await signedPolicyProblem(policy, this.#options, this.#newest?.policy)) === null;
   }
 
   /** Facilitators only: writes a new room config with `change`. */

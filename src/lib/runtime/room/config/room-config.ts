@@ -257,14 +257,20 @@ export async function isDelegationOf(delegation: Delegation, room: RoomChecker):
   return isSigned({ publicKey, text: delegationText(delegation), signature }, room);
 }
 
-/** Validates a policy for this room, with at most two signature checks. Resolves to an error message or `null`. */
+/**
+ * Validates a policy for this room, with at most two signature checks. Resolves to an error message or `null`.
+ * @param known a valid policy. Its delegation is not verified again
+ */
 export async function signedPolicyProblem(
   policy: SignedPolicy,
   room: RoomChecker,
+  known: SignedPolicy | undefined,
 ): Promise<string | null> {
   const problem = policyProblem(policy, room);
   if (problem) return problem;
+  const verified = known ? signedTextsOf(known) : [];
   for (const signed of signedTextsOf(policy)) {
+    if (verified.some((other) => isSame(signed, other))) continue;
     if (!(await isSigned(signed, room))) return 'an order with a false signature';
   }
   return null;
@@ -272,14 +278,14 @@ export async function signedPolicyProblem(
 
 /**
  * Validates a signed config for this room, and resolves to an error message or `null`. Only a facilitator's config
- * reaches the costly roster checks. `known` is a config that has already passed them.
+ * reaches the costly roster checks. `knownSigned` is a config that has already passed them.
  */
 export async function roomConfigProblem(
   { roomConfig, policy }: SignedRoomConfig,
   room: RoomChecker,
-  known: RoomConfig | null = null,
+  knownSigned: SignedRoomConfig | null = null,
 ): Promise<string | null> {
-  const problem = await signedPolicyProblem(policy, room);
+  const problem = await signedPolicyProblem(policy, room, knownSigned?.policy);
   if (problem) return problem;
   if (digestOf(roomConfig) !== policy.roomConfig)
     return 'a room config that its facilitator did not write';
@@ -288,6 +294,7 @@ export async function roomConfigProblem(
   if (roomConfig.bots.some(({ id }) => facilitatorsOf(policy).includes(id))) {
     return 'a room config that calls a facilitator a bot';
   }
+  const known = knownSigned?.roomConfig ?? null;
   return (
     (await genesisProblem(roomConfig, known, room)) ?? nextEpochProblem(roomConfig, known, room)
   );

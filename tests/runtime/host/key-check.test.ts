@@ -26,7 +26,8 @@ test('each key is checked once, also while its result is pending, and a weak one
 
 test('a flood of keys does not evict a key in use, and an idle one is checked once more', async () => {
   const { check, computed } = countingCheck();
-  const [busy, idle] = [newTestKeys().publicKey, newTestKeys().publicKey];
+  const busy = newTestKeys().publicKey;
+  const idle = newTestKeys().publicKey;
   await Promise.all([check(busy), check(idle)]);
   for (let i = 0; i < limits.checkedKeysMax; i++) {
     await Promise.all([check(madeUpKey(i)), check(busy)]);

@@ -1,45 +1,46 @@
-/** The only place that names concrete protocols: one line each. */
+/** The only place that names concrete protocols: one line each. It has their outlines; `load.ts` loads a core. */
 import { more } from '#more-protocols';
-import { benOr } from './benor/protocol.ts';
-import { commonCoin } from './commoncoin/protocol.ts';
+import { benOrOutline } from './benor/outline.ts';
+import { commonCoinOutline } from './commoncoin/outline.ts';
 import {
+  type BuiltInOutline,
   hasLog,
   type ProtocolVariant,
   type Protocol,
   type ProtocolOutline,
 } from './shared/contract/protocol.ts';
 import { votersMinOf } from './shared/contract/switches.ts';
-import { generals } from './generals/protocol.ts';
-import { basicHotStuff, hotStuff, jolteon } from './hotstuff/protocol.ts';
-import { honeyBadger } from './honeybadger/protocol.ts';
-import { noConsensus } from './noconsensus/protocol.ts';
+import { generalsOutline } from './generals/outline.ts';
+import { basicHotStuffOutline, hotStuffOutline, jolteonOutline } from './hotstuff/outline.ts';
+import { honeyBadgerOutline } from './honeybadger/outline.ts';
+import { noConsensusOutline } from './noconsensus/outline.ts';
 import { ownRoomOutline } from './own/room-outline.ts';
-import { fastPaxos, multiPaxos, paxos } from './paxos/protocol.ts';
+import { fastPaxosOutline, multiPaxosOutline, paxosOutline } from './paxos/outline.ts';
 import { pbftLie } from './pbft/faults/lie-ids.ts';
-import { pbft } from './pbft/protocol.ts';
+import { pbftOutline } from './pbft/outline.ts';
 import { raftLie } from './raft/faults/lie-ids.ts';
-import { raft } from './raft/protocol.ts';
-import { tendermint } from './tendermint/protocol.ts';
-import { vr } from './vr/protocol.ts';
-import { zab } from './zab/protocol.ts';
+import { raftOutline } from './raft/outline.ts';
+import { tendermintOutline } from './tendermint/outline.ts';
+import { vrOutline } from './vr/outline.ts';
+import { zabOutline } from './zab/outline.ts';
 
 export const protocols = {
-  raft,
-  paxos,
-  multipaxos: multiPaxos,
-  fastpaxos: fastPaxos,
-  vr,
-  zab,
-  pbft,
-  tendermint,
-  hotstuff: hotStuff,
-  jolteon,
-  basichotstuff: basicHotStuff,
-  generals,
-  benor: benOr,
-  commoncoin: commonCoin,
-  honeybadger: honeyBadger,
-  noconsensus: noConsensus,
+  raft: raftOutline,
+  paxos: paxosOutline,
+  multipaxos: multiPaxosOutline,
+  fastpaxos: fastPaxosOutline,
+  vr: vrOutline,
+  zab: zabOutline,
+  pbft: pbftOutline,
+  tendermint: tendermintOutline,
+  hotstuff: hotStuffOutline,
+  jolteon: jolteonOutline,
+  basichotstuff: basicHotStuffOutline,
+  generals: generalsOutline,
+  benor: benOrOutline,
+  commoncoin: commonCoinOutline,
+  honeybadger: honeyBadgerOutline,
+  noconsensus: noConsensusOutline,
   ...more,
 } as const;
 
@@ -47,6 +48,7 @@ export const protocols = {
 export type ProtocolName = keyof typeof protocols;
 /** The host's view of a protocol: its messages, state and notes are opaque. */
 export type AnyProtocol = Protocol<unknown, unknown, unknown>;
+export type AnyBuiltInOutline = BuiltInOutline<unknown, unknown, unknown>;
 export type AnyOutline = ProtocolOutline<unknown, unknown, unknown>;
 
 export const protocolNames = Object.keys(protocols) as ProtocolName[];
@@ -76,7 +78,7 @@ export const capComparison: readonly ProtocolName[] = ['raft', 'noconsensus'];
 /** The protocol that runs until somebody chooses another one. */
 export const defaultProtocol: ProtocolName = 'raft';
 
-export function protocolNamed(name: ProtocolName): AnyProtocol;
+export function protocolNamed(name: ProtocolName): AnyBuiltInOutline;
 export function protocolNamed(name: RoomProtocolName): AnyOutline;
 export function protocolNamed(name: RoomProtocolName): AnyOutline {
   return roomProtocols[name];

@@ -7,7 +7,7 @@ import { FileError } from '#protocols/shared/contract/sandbox.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { FileAction, FileCall, FileStatus, FileStep, OpenFile, RunningFile } from './calls.ts';
 import type { OwnMessage } from './messages.ts';
-import type { OwnNote } from './protocol.ts';
+import type { OwnNote } from './outline.ts';
 import { storedLogLength } from './records.ts';
 import { commandOf, type OwnState, decodeRequest } from './state.ts';
 

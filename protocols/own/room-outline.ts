@@ -7,7 +7,7 @@ import {
   type ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import type { OwnMessage } from './messages.ts';
-import { ownOutline, type OwnNote } from './protocol.ts';
+import { ownOutline, type OwnNote } from './outline.ts';
 import type { OwnState } from './state.ts';
 
 /** A safety violation, as `audit.ts` finds it. It names no culprit, so a false report can accuse only its sender. */

@@ -13,7 +13,7 @@ import { LivenessMonitor } from './liveness.ts';
 import { compileRaft } from './file.ts';
 import { FileChangeTracker } from './file-change.ts';
 import type { OwnMessage } from './messages.ts';
-import type { OwnNote } from './protocol.ts';
+import type { OwnNote } from './outline.ts';
 import { storedLogLength } from './records.ts';
 import type { AuditedState } from './room-outline.ts';
 

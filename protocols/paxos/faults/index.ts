@@ -3,7 +3,7 @@ import { featuredLieIds } from '#protocols/shared/byzantine/menu.ts';
 import { harnessOf, messageTypesIn, type Milestone } from '#protocols/shared/checking/harness.ts';
 import type { PaxosNote } from '../events.ts';
 import { messageSchema } from '../messages.ts';
-import { settingOf, type PaxosProtocol } from '../protocol.ts';
+import { fastPaxos, multiPaxos, paxos, settingOf, type PaxosProtocol } from '../protocol.ts';
 import { createReplica } from '../replica.ts';
 import * as rules from '../rules.ts';
 import { bugsOf, withCompaction } from './bugs.ts';
@@ -20,7 +20,7 @@ const milestoneByNote: Partial<Record<PaxosNote['note'], Milestone>> = {
   snapshotRestored: { type: 'snapshotInstalled' },
 };
 
-export function paxosHarness(protocol: PaxosProtocol) {
+export function variantHarness(protocol: PaxosProtocol) {
   const { name } = protocol;
   return harnessOf(protocol, {
     create: (context, snapshots) =>
@@ -51,3 +51,7 @@ export function paxosHarness(protocol: PaxosProtocol) {
     milestoneOf: ({ note }) => milestoneByNote[note] ?? null,
   });
 }
+
+export const paxosHarness = variantHarness(paxos);
+export const multiPaxosHarness = variantHarness(multiPaxos);
+export const fastPaxosHarness = variantHarness(fastPaxos);

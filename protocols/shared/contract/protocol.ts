@@ -69,6 +69,8 @@ export interface ProtocolVariant {
 export interface ProtocolOutline<M, S, N> {
   /** The name in the registry, also used in signed bytes: lowercase letters and digits. */
   readonly name: string;
+  /** Its folder in `protocols`. If it is built in, `protocol.ts` there exports it with its core: see `load.ts`. */
+  readonly folder: string;
   /** The displayed name: `Raft`. */
   readonly title: string;
   /** The protocol's idea in a few words, for its card: `Two votes and a lock`. */
@@ -144,16 +146,9 @@ export interface ProtocolOutline<M, S, N> {
   readModes(enabled: readonly string[]): readonly ReadMode[];
   /** The operations that a person can ask of its replicas. */
   readonly operations: readonly OperatorRequest['type'][];
-  /**
-   * How `message` can affect `state` if its signatures are valid. If it cannot, a host need not verify a single
-   * statement sent by its own signer. Without this method the host verifies everything.
-   */
-  relevanceOf?(state: Readonly<S>, message: M): MessageRelevance;
   /** The schema of `detail` in replica summaries: the data for the protocol's own picture, if it has one. */
   readonly detail?: GenericSchema;
   summarize(state: Readonly<S>): ReplicaSummary;
-  /** For protocols with forensics: the newest slots above `n` that the replica executed, in order. */
-  executedAbove?(state: Readonly<S>, n: number): readonly ExecutedSlot[];
   summarizeMessage(message: M): MessageSummary;
 }
 
@@ -164,11 +159,26 @@ export const hasLog = ({
 }: Pick<ProtocolOutline<unknown, unknown, unknown>, 'instances' | 'isUnordered'>): boolean =>
   !instances && !isUnordered;
 
-/** A protocol whose core is our own code, so that any thread may run it. */
-export interface Protocol<M, S, N> extends ProtocolOutline<M, S, N> {
-  create(context: ReplicaContext): Replica<M, S, N>;
+/** The outline of a protocol whose core is our own code. */
+export interface BuiltInOutline<M, S, N> extends ProtocolOutline<M, S, N> {
   /** Loads the text of the protocol's page. Only that page calls this. */
   guide(): Promise<Guide>;
-  /** Loads the protocol's checkers, planted bugs and lies. Only tests and Byzantine replicas need them. */
+  /** Loads the protocol's core, checkers, planted bugs and lies. Simulations and Byzantine replicas need them. */
   harness(): Promise<TestHarness<M, S, N>>;
+}
+
+/** What the host of a running core may ask about its state. */
+export interface StateQueries<M, S> {
+  /**
+   * How `message` can affect `state` if its signatures are valid. If it cannot, a host need not verify a single
+   * statement sent by its own signer. Without this method the host verifies everything.
+   */
+  relevanceOf?(state: Readonly<S>, message: M): MessageRelevance;
+  /** For protocols with forensics: the newest slots above `n` that the replica executed, in order. */
+  executedAbove?(state: Readonly<S>, n: number): readonly ExecutedSlot[];
+}
+
+/** A built-in protocol with its core. Any thread may run it. */
+export interface Protocol<M, S, N> extends BuiltInOutline<M, S, N>, StateQueries<M, S> {
+  create(context: ReplicaContext): Replica<M, S, N>;
 }

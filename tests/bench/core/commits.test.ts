@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { protocolNamed } from '#protocols/registry.ts';
+import { noConsensus } from '#protocols/noconsensus/protocol.ts';
 import { measureCommits } from './commits.ts';
 import { UnsignedCluster } from './unsigned-cluster.ts';
 
@@ -21,5 +21,5 @@ test('it can be limited to one protocol', async () => {
 });
 
 test('a cluster that never answers is an error, and no endless wait', () => {
-  expect(() => new UnsignedCluster(3, protocolNamed('noconsensus'))).toThrow('does not answer');
+  expect(() => new UnsignedCluster(3, noConsensus)).toThrow('does not answer');
 });

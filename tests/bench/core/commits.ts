@@ -2,6 +2,7 @@
  * Committed commands per second of processor time, of every protocol that signs nothing. All get the same requests in
  * the same closed loop. They use plain function calls, write at once, and have their own services.
  */
+import { loadProtocol } from '#protocols/load.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import {
   timeCostOf,
@@ -20,9 +21,10 @@ const loads: Readonly<Record<string, BenchLoad>> = {
   'batches of 64': { batch: 64, inFlight: 1 },
 };
 
-function subjectsOf({ includes }: BenchOptions): Map<string, ClusterFactory> {
+async function subjectsOf({ includes }: BenchOptions): Promise<Map<string, ClusterFactory>> {
   const subjects = new Map<string, ClusterFactory>();
-  for (const protocol of protocolNames.filter(includes).map((name) => protocolNamed(name))) {
+  for (const name of protocolNames.filter(includes)) {
+    const protocol = await loadProtocol(protocolNamed(name));
     // A store without an order commits nothing, and ignores requests that have no stamp.
     if (protocol.signed || protocol.instances || protocol.isUnordered) continue;
     subjects.set(protocol.name, (n) => new UnsignedCluster(n, protocol));
@@ -31,7 +33,7 @@ function subjectsOf({ includes }: BenchOptions): Map<string, ClusterFactory> {
 }
 
 export async function* measureCommits(options: BenchOptions): AsyncGenerator<ResultRow> {
-  const subjects = subjectsOf(options);
+  const subjects = await subjectsOf(options);
   for (const n of [3, 5]) {
     for (const [load, how] of Object.entries(loads)) {
       const figures = [...subjects].map(

@@ -9,7 +9,7 @@ import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { memberFilesPathOf, type MemberFiles } from '#runtime/version/member-files.ts';
 import { seedsIn } from '../../room-simulation/seeds.ts';
-import type { CodeSizes } from '../../room-simulation/world/code-cache.ts';
+import type { CodeFiles } from '../../room-simulation/world/code-cache.ts';
 import { median, type BenchOptions, type ResultRow } from '../core/measure.ts';
 import { splitAndReturn, splitSituations, type SplitSetup } from './split-and-return.ts';
 
@@ -21,13 +21,18 @@ const medianAndMax = (bytes: readonly number[]): string =>
   `${kB(median(bytes))} / ${kB(Math.max(...bytes))}`;
 
 /** Over plain http, a browser accepts no Brotli, and needs libsodium. */
-async function readCodeSizes(): Promise<CodeSizes> {
+async function readCodeFiles(): Promise<CodeFiles> {
   await ensureBuild();
   const read = (path: string): Buffer => readFileSync(join(buildFolder, path));
   const sizeOf = (path: string): number => gzipSync(read(path)).length;
   const list = read(memberFilesPathOf(computeBuildVersion()));
-  const { page, workers, sodium } = JSON.parse(list.toString()) as MemberFiles;
-  return { page: page.map(sizeOf), workers: [...workers, ...sodium].map(sizeOf) };
+  const parts = JSON.parse(list.toString()) as MemberFiles;
+  return { parts, bytes: Object.fromEntries(parts.all.map((path) => [path, sizeOf(path)])) };
+}
+
+function bytesOf({ parts, bytes }: CodeFiles, ...names: (keyof MemberFiles)[]): number {
+  const paths = new Set(names.flatMap((name) => parts[name] ?? []));
+  return [...paths].reduce((sum, path) => sum + (bytes[path] ?? 0), 0);
 }
 
 async function rowOf(setup: SplitSetup): Promise<ResultRow> {
@@ -45,7 +50,7 @@ async function rowOf(setup: SplitSetup): Promise<ResultRow> {
     'back, s': seconds(run.backMs),
     'group, kB': medianAndMax(run.bytes.map(({ group }) => group)),
     'big room, kB': medianAndMax(run.bytes.map(({ room }) => room)),
-    'code, kB': kB([...code.page, ...code.workers].reduce((sum, bytes) => sum + bytes, 0)),
+    'code, kB': `${kB(bytesOf(code, 'page', 'workers', protocol))} of ${kB(bytesOf(code, 'all'))}`,
     'prefetch, s': situation === 'code' ? seconds(run.prefetchMs) : '-',
     'formed anew': run.formedAnew,
     'refused or slowed': run.limitsHit.join(', ') || 'nothing',
@@ -66,7 +71,7 @@ export async function* measureGroups(options: BenchOptions): AsyncGenerator<Resu
     hasLog(protocolNamed(name)),
   );
   if (protocols.length === 0) return;
-  const code = await readCodeSizes();
+  const code = await readCodeFiles();
   for (const situation of situations) {
     for (const protocol of protocols) {
       for (const people of sizesFor(situation, options)) {

@@ -3,7 +3,7 @@ import type { ProtocolName } from '#protocols/registry.ts';
 import type { Person } from '../../room-simulation/person.ts';
 import { RoomFailure, SimulatedRoom } from '../../room-simulation/simulated-room.ts';
 import { allWrite } from '../../room-simulation/venue/situations.ts';
-import type { CodeSizes } from '../../room-simulation/world/code-cache.ts';
+import type { CodeFiles } from '../../room-simulation/world/code-cache.ts';
 import { venues } from '../../room-simulation/world/venue.ts';
 import { WifiPipe } from '../../room-simulation/world/wifi.ts';
 
@@ -14,7 +14,7 @@ export interface SplitSetup {
   readonly protocol: ProtocolName;
   readonly people: number;
   readonly seed: number;
-  readonly code: CodeSizes;
+  readonly code: CodeFiles;
   readonly progress: (step: string) => void;
 }
 
@@ -146,7 +146,7 @@ export function splitAndReturn(setup: SplitSetup) {
     await gather(room, setup);
     progress('phones fetch the code');
     const isReady = ({ browser }: Person) =>
-      browser.code.isComplete || browser.code.refusesPrefetch;
+      browser.code.has('all') || browser.code.refusesPrefetch;
     const prefetchMs = await timeUntil(room, () => phonesIn(room).every(isReady), prefetchMsMax);
     const inGroups = await split(room, setup);
     progress('people return');

@@ -10,7 +10,7 @@ import { OwnReplica } from '#protocols/own/adapter.ts';
 import type { OpenFile } from '#protocols/own/calls.ts';
 import { compileRaft } from '#protocols/own/file.ts';
 import type { OwnMessage } from '#protocols/own/messages.ts';
-import { type OwnNote, ownOutline } from '#protocols/own/protocol.ts';
+import { type OwnNote, ownOutline } from '#protocols/own/outline.ts';
 import { storedLogLength } from '#protocols/own/records.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import type { OwnState } from '#protocols/own/state.ts';

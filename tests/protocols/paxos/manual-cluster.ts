@@ -9,7 +9,7 @@ import type { PaxosProtocol } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';
 import { summarizeMessage } from '#protocols/paxos/summary.ts';
 import type { PaxosReplica } from '#protocols/paxos/faults/bugs.ts';
-import { paxosHarness } from '#protocols/paxos/faults/index.ts';
+import { variantHarness } from '#protocols/paxos/faults/index.ts';
 import { assertNoViolation } from '../fixtures/simulation-driver.ts';
 import { c, put, r, roster } from '../fixtures/ids.ts';
 import { testService } from '../fixtures/service.ts';
@@ -38,7 +38,7 @@ export class ManualPaxosCluster {
   #seq = 0;
 
   constructor(protocol: PaxosProtocol, n: number, { switches = [] as string[], every = 0 } = {}) {
-    const harness = paxosHarness(protocol);
+    const harness = variantHarness(protocol);
     const context = { voters: roster(n), timing: profiles.fast, switches };
     this.all = [...context.voters.keys()];
     this.disks = this.all.map(() => new Map());

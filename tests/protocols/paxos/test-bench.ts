@@ -16,7 +16,7 @@ import {
 } from '#protocols/paxos/messages.ts';
 import { fastPaxos, multiPaxos, type PaxosProtocol } from '#protocols/paxos/protocol.ts';
 import { timers, type PaxosEffect, type PaxosState } from '#protocols/paxos/state.ts';
-import { paxosHarness } from '#protocols/paxos/faults/index.ts';
+import { variantHarness } from '#protocols/paxos/faults/index.ts';
 import { c, put, r, request } from '../fixtures/ids.ts';
 import { ReplicaTestBench } from '../fixtures/replica-test-bench.ts';
 
@@ -110,7 +110,7 @@ export class PaxosTestBench extends ReplicaTestBench<PaxosMessage, PaxosState, P
 
   constructor(protocol: PaxosProtocol, options: Options = {}) {
     const { n = 3, switches, disk, snapshots = { every: 0, kept: 0 } } = options;
-    const { create } = paxosHarness(protocol);
+    const { create } = variantHarness(protocol);
     super({ n, self: r(1), disk, switches }, (context) => create(context, snapshots));
     this.#protocol = protocol;
     this.#options = options;

@@ -403,6 +403,7 @@ function summarize(state: Readonly<State>): ReplicaSummary {
 
 export const small: Protocol<Message, State, Note> = {
   name: 'small',
+  folder: 'small',
   title: 'Small protocol',
   tagline: 'Multi-Paxos in one file',
   whenToChoose: 'Whoever promises a ballot answers no lower one.',

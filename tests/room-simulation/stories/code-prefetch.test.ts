@@ -11,14 +11,17 @@ import { guestOf, viewOf } from './helpers/screen.ts';
 import { screenWaitMsMax, waitFor } from './helpers/story.ts';
 
 /** A phone needs several seconds for it. */
-const code = { page: Array.from({ length: 20 }, () => 30_000), workers: [30_000] };
+const page = Array.from({ length: 20 }, (_, i) => `page ${i}`);
+const parts = { page, workers: ['workers'], raft: ['raft'], pbft: ['pbft', 'libsodium'] };
+const files = Object.values(parts).flat();
+const code = { parts, bytes: Object.fromEntries(files.map((path) => [path, 30_000])) };
 const agenda: Agenda = {
   version: 1,
   title: 'Quiz',
   items: [{ type: 'question', text: 'Of five?', answers: ['Two', 'Three'], right: 1, why: '' }],
 };
 
-const hasCode = ({ browser }: Person): boolean => browser.code.isComplete;
+const hasCode = ({ browser }: Person): boolean => browser.code.has('page', 'workers');
 const hasBegun = ({ device }: Person): boolean => (device.downlink?.bytes ?? 0) > 30_000;
 
 function inHall(story: (room: SimulatedRoom) => Promise<void>): Promise<void> {

@@ -291,7 +291,7 @@ if (isFullSize) {
       }),
   );
 
-  test.each(['page', 'workers'])(
+  test.each(['page', 'workers', 'raft'] as const)(
     'a healing keeps the store while a latecomer loads the code of its %s',
     (slow) =>
       inClass([3], async (room, [table]) => {
@@ -299,8 +299,8 @@ if (isFullSize) {
         await writeKey(room, table[0], 'kept', screenWaitMsMax);
         const late = room.invite();
         late.tab.address = new URL(viewOf(room.founder).header.inviteUrl).hash;
-        vi.spyOn(late.browser.code, 'load').mockImplementation((part, done) => {
-          if (part !== slow) done?.();
+        vi.spyOn(late.browser.code, 'load').mockImplementation((parts, done) => {
+          if (!parts.includes(slow)) done();
         });
         await expectOnScreens(room, [late], (on) => on.groups?.place?.number, 1);
         await room.pass(5_000);

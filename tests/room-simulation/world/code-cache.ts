@@ -1,78 +1,96 @@
 /** The code of members in a browser's cache, and its download from the server over the device's network. */
+import type { MemberFiles } from '#runtime/version/member-files.ts';
 import { SimulatedConnection } from './connection.ts';
 import type { SimulatedDevice } from './device.ts';
 
-/** The compressed size of each file, in bytes. */
-export interface CodeSizes {
-  readonly page: readonly number[];
-  readonly workers: readonly number[];
-}
+type Part = keyof MemberFiles;
 
-type Part = keyof CodeSizes;
+/** The files of a build. A part that is not listed has none, except `all`, which then has every file. */
+export interface CodeFiles {
+  readonly parts: Partial<MemberFiles>;
+  /** The compressed size of each file, by its path. */
+  readonly bytes: Readonly<Record<string, number>>;
+}
 
 /** Of a request, and of an answer. */
 const httpHeaderBytes = 500;
 /** A browser opens six connections to a host, and each gets its share of a bottleneck. */
 const connectionsMax = 6;
 
-interface CodeFile {
-  readonly bytes: number;
-  isCached: boolean;
-  /** Two requests for one file share a download. */
-  download: Promise<void> | null;
-}
-
 export class SimulatedCodeCache {
   /** Whether downloads in the background fail. */
   refusesPrefetch = false;
+  /** Whether all downloads fail. */
+  isUnreachable = false;
+  /** The files in the cache, in the order of their arrival. */
+  readonly cached = new Set<string>();
   readonly #device: SimulatedDevice;
   readonly #server: SimulatedDevice;
-  readonly #files: Readonly<Record<Part, readonly CodeFile[]>>;
+  readonly #files: CodeFiles;
+  /** Two requests for one file share a download. */
+  readonly #downloads = new Map<string, Promise<void>>();
+  /** Starts the downloads that wait for a connection. */
+  readonly #queue: (() => void)[] = [];
 
-  /** Without `sizes`, the browser has all code from the start. */
-  constructor(device: SimulatedDevice, server: SimulatedDevice, sizes?: CodeSizes) {
-    const filesOf = (part: Part) =>
-      sizes?.[part].map((bytes) => ({ bytes, isCached: false, download: null })) ?? [];
+  /** Without `files`, the browser has all code from the start. */
+  constructor(
+    device: SimulatedDevice,
+    server: SimulatedDevice,
+    files: CodeFiles = { parts: {}, bytes: {} },
+  ) {
     this.#device = device;
     this.#server = server;
-    this.#files = { page: filesOf('page'), workers: filesOf('workers') };
+    this.#files = files;
   }
 
-  get isComplete(): boolean {
-    return this.#missing('page').length + this.#missing('workers').length === 0;
+  has(...parts: Part[]): boolean {
+    return this.#missing(parts).length === 0;
   }
 
-  /** Downloads what is missing of `part`, side by side, and then calls `done`: at once, if nothing is missing. */
-  load(part: Part, done?: () => void): void {
-    const missing = this.#missing(part);
-    if (missing.length === 0) return done?.();
-    const drain = async (): Promise<void> => {
-      for (let file = missing.shift(); file; file = missing.shift()) await this.#download(file);
-    };
-    void Promise.all(Array.from({ length: connectionsMax }, drain)).then(done);
+  /** Downloads what is missing of `parts`, side by side, and then calls `done`: at once, if nothing is missing. */
+  load(parts: readonly Part[], done: () => void, failed: (error: Error) => void): void {
+    const missing = this.#missing(parts);
+    if (missing.length === 0) done();
+    else if (this.isUnreachable)
+      failed(new TypeError('Failed to fetch dynamically imported module'));
+    else void Promise.all(missing.map((path) => this.#download(path))).then(done);
   }
 
   /** Unlike a browser, it finishes the file that is under way when `signal` aborts. */
-  async prefetch(signal: AbortSignal): Promise<void> {
-    for (const file of [...this.#missing('page'), ...this.#missing('workers')]) {
+  async prefetch(parts: readonly Part[], signal: AbortSignal): Promise<void> {
+    for (const path of this.#missing(parts)) {
       signal.throwIfAborted();
-      if (this.refusesPrefetch) throw new TypeError('Failed to fetch');
-      await this.#download(file);
+      if (this.refusesPrefetch || this.isUnreachable) throw new TypeError('Failed to fetch');
+      await this.#download(path);
     }
   }
 
-  #missing(part: Part): CodeFile[] {
-    return this.#files[part].filter(({ isCached }) => !isCached);
+  #missing(wanted: readonly Part[]): string[] {
+    const { parts, bytes } = this.#files;
+    const paths = wanted.flatMap(
+      (part) => parts[part] ?? (part === 'all' ? Object.keys(bytes) : []),
+    );
+    return [...new Set(paths)].filter((path) => !this.cached.has(path));
   }
 
-  #download(file: CodeFile): Promise<void> {
-    return (file.download ??= new Promise((resolve) => {
-      const { out, back } = new SimulatedConnection(this.#device, this.#server);
-      const onAnswer = (): void => {
-        file.isCached = true;
-        resolve();
-      };
-      out.send(() => back.send(onAnswer, httpHeaderBytes + file.bytes), httpHeaderBytes);
-    }));
+  #download(path: string): Promise<void> {
+    const download =
+      this.#downloads.get(path) ??
+      new Promise<void>((resolve) => {
+        const onAnswer = (): void => {
+          this.cached.add(path);
+          this.#queue.shift()?.();
+          resolve();
+        };
+        const start = (): void => {
+          const { out, back } = new SimulatedConnection(this.#device, this.#server);
+          const answerBytes = httpHeaderBytes + (this.#files.bytes[path] ?? 0);
+          out.send(() => back.send(onAnswer, answerBytes), httpHeaderBytes);
+        };
+        if (this.#downloads.size - this.cached.size < connectionsMax) start();
+        else this.#queue.push(start);
+      });
+    this.#downloads.set(path, download);
+    return download;
   }
 }

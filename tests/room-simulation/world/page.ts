@@ -48,7 +48,9 @@ export class SimulatedPage {
         return socket;
       },
       fetch: () => this.#fetchAddresses(),
-      prefetchMemberCode: (signal) => browser.code.prefetch(signal),
+      fetchCode: (parts) =>
+        new Promise((resolve, reject) => browser.code.load(parts, resolve, reject)),
+      prefetchCode: (parts, signal) => browser.code.prefetch(parts, signal),
       href: () => tab.href,
       isReloaded: () => isReloaded,
       reload: () => thread.post(0, () => tab.reload()),
@@ -92,12 +94,11 @@ export class SimulatedPage {
       load: (importing) =>
         new Promise((resolve, reject) => {
           const load = (): void => scheduler.waitFor(importing().then(resolve, reject));
-          const { code } = this.#browser;
-          code.load('page', () => {
-            thread.post(random.between(5, 200), load);
-            // The page of a room asks for these as soon as it is drawn.
-            code.load('workers');
-          });
+          this.#browser.code.load(
+            ['page'],
+            () => thread.post(random.between(5, 200), load),
+            reject,
+          );
         }),
       warn: (text) => scheduler.noteError(`${name} warns: ${text}`),
       reportError: scheduler.noteError,

@@ -2,7 +2,7 @@
  * Where a simulated room takes place: its devices and its Wi-Fi. `SimulatedRoom.play(seed, story, venues.classroom)`
  * chooses one. A person's own traits come first, as in `room.invite({ link: { upKBps: 100, downKBps: 100 } })`.
  */
-import type { CodeSizes } from './code-cache.ts';
+import type { CodeFiles } from './code-cache.ts';
 import type { DeviceTraits, ProcessorCosts } from './device.ts';
 import type { WifiConfig } from './wifi.ts';
 
@@ -12,7 +12,7 @@ export interface Venue {
   readonly guest: Partial<DeviceTraits>;
   readonly wifi: WifiConfig;
   /** Absent: every browser has the code of members, and downloads nothing. */
-  readonly code?: CodeSizes;
+  readonly code?: CodeFiles;
 }
 
 /** Four times what we measured once, in Node 20 on one core of a server. The README has the measurements. */

@@ -1,5 +1,6 @@
 /** Workers and their ports. The programs are the real ones. */
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
+import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { Platform, WorkerHandle } from '#runtime/platform/platform.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import { ClientProcess } from '#runtime/tab/client/client-process.ts';
@@ -10,6 +11,7 @@ import {
   transferablesOf,
   type EpochConfig,
   type ToClientWorker,
+  type ToReplicaWorker,
 } from '#runtime/tab/worker-messages.ts';
 import type { WorkerKind } from '#runtime/tab/member-platform.ts';
 import type { SimulatedCodeCache } from './code-cache.ts';
@@ -90,17 +92,26 @@ type Program = (
   platform: Platform,
   post: (message: unknown, transfer?: Transferable[]) => void,
   thread: SimulatedThread,
+  code: SimulatedCodeCache,
 ) => (data: never) => void;
 
 const programs: Readonly<Record<WorkerKind, Program>> = {
   clock: ({ clock }, post) => createClockWorkerHandler(clock, () => post(null)),
-  replica(platform, post, thread) {
-    const replica = new ReplicaProcess(platform, (message) =>
+  replica(platform, post, thread, code) {
+    let protocol: RoomProtocolName[] = [];
+    const load: Platform['load'] = async (importing) => {
+      await new Promise<void>((resolve, reject) => code.load(protocol, resolve, reject));
+      return platform.load(importing);
+    };
+    const replica = new ReplicaProcess({ ...platform, load }, (message) =>
       post(message, transferablesOf(message)),
     );
     thread.device.replicas.add(replica);
     thread.onEnd(() => thread.device.replicas.delete(replica));
-    return (data) => replica.onMessage(data);
+    return (data: ToReplicaWorker) => {
+      if (data.type === 'boot') protocol = [data.epoch.protocol];
+      replica.onMessage(data);
+    };
   },
   client(platform, post, { device }) {
     let epoch: EpochConfig | null = null;
@@ -149,15 +160,20 @@ export function startWorker(
       platformOf(thread),
       (message, transfer) => inner.postMessage(message, transfer),
       thread,
+      code,
     );
     inner.onmessage = ({ data }) => receive(data);
   };
+  // A browser gives no message for a script that does not load.
+  const fail = (): void =>
+    page.post(loadMs, () => worker.onerror?.call(worker as Worker, { message: '' } as ErrorEvent));
   // The clock's program fits one packet, and does not wait for the others.
-  code.load(program === 'clock' ? 'page' : 'workers', () => thread.post(loadMs, run));
+  code.load([program === 'clock' ? 'page' : 'workers'], () => thread.post(loadMs, run), fail);
   if (!page.isAlive) thread.end();
   const terminate = (): void => {
     thread.end();
     outer.close();
   };
-  return Object.assign(outer, { terminate, onerror: null }) as unknown as WorkerHandle;
+  const worker = Object.assign(outer, { terminate, onerror: null }) as unknown as WorkerHandle;
+  return worker;
 }

@@ -64,7 +64,7 @@ const coin = (round: number): CoinName => ({ kind: 'COIN', instance: 1, round })
 const label = (proposer: number): CiphertextLabel => ({ kind: 'DECRYPT', instance: 1, proposer });
 
 describe.each<[string, Verifier, Signer[]]>([
-  ['BLS', verifierForEpoch(epoch, browserThreadPlatform), real],
+  ['BLS', await verifierForEpoch(epoch, browserThreadPlatform), real],
   ['symbolic', symbolic, voters.map((id) => symbolic.signerOf(id))],
 ])('%s', (_, verifier, signers) => {
   const refused: Signed[] = [];

@@ -36,7 +36,7 @@ function liarWith(source: string) {
   const failures: FileFailure[] = [];
   const exchanges: LieCall[] = [];
   const setting = { self, voters, timing: timingOf('fast') };
-  const createTwin = () => pbft.create({ ...setting, service: new Service() });
+  const createTwin = () => harness.protocol.create({ ...setting, service: new Service() });
   const lie = ownLieKind(harness, sandbox, {
     stepped: (_, calls) => exchanges.push(...calls),
     failed: (_, failure) => failures.push(failure),

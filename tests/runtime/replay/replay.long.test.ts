@@ -230,7 +230,13 @@ async function lyingIncarnation(
       const behaviours = [{ what, to: null, with: [], when: null }];
       const tell = () => undefined;
       await core.behave(behaviours, (honest) =>
-        makeLiar(honest, { protocol, behaviours, tools, tell, sandbox: loadSandbox }),
+        makeLiar(honest, {
+          protocol: harnessOf(protocol).protocol,
+          behaviours,
+          tools,
+          tell,
+          sandbox: loadSandbox,
+        }),
       );
     }
     step(event);

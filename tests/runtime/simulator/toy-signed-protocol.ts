@@ -152,6 +152,7 @@ const summary: ReplicaSummary = {
 
 const toyProtocol: Protocol<ToyMessage, object, never> = {
   name: 'toy',
+  folder: 'toy',
   title: 'Toy',
   tagline: 'For tests',
   whenToChoose: 'For tests.',

@@ -46,7 +46,7 @@ test('[K8] the domain has the full genesis digest, the epoch, the protocol and i
 
 test('members of one epoch accept each other’s statements, but none of other epochs', async () => {
   const epoch = epochSettingOf(genesis);
-  const verifier = verifierForEpoch(epoch, browserThreadPlatform);
+  const verifier = await verifierForEpoch(epoch, browserThreadPlatform);
   const signer = await signerForEpoch(
     { self: ana.id, secretKey: ana.secretKey, epoch },
     browserThreadPlatform,
@@ -58,9 +58,9 @@ test('members of one epoch accept each other’s statements, but none of other e
     browserThreadPlatform,
   );
   expect(await verifier.verify(await elsewhere.sign(vote))).toBe(false);
-  expect(await verifierForEpoch(next, browserThreadPlatform).verify(await signer.sign(vote))).toBe(
-    false,
-  );
+  expect(
+    await (await verifierForEpoch(next, browserThreadPlatform)).verify(await signer.sign(vote)),
+  ).toBe(false);
 });
 
 test('somebody outside the roster can send requests, but no statements', async () => {
@@ -76,11 +76,11 @@ test('somebody outside the roster can send requests, but no statements', async (
     command: { op: 'get', key: 'k' },
   } as const;
   expect(
-    await verifierForEpoch(epoch, browserThreadPlatform).verifyRequest(
-      await guest.signRequest(request),
-    ),
+    await (
+      await verifierForEpoch(epoch, browserThreadPlatform)
+    ).verifyRequest(await guest.signRequest(request)),
   ).toBe(true);
-  expect(await verifierForEpoch(epoch, browserThreadPlatform).verify(await guest.sign(vote))).toBe(
-    false,
-  );
+  expect(
+    await (await verifierForEpoch(epoch, browserThreadPlatform)).verify(await guest.sign(vote)),
+  ).toBe(false);
 });

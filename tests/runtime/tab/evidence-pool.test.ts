@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/signed.ts';
+import { pbftAccountability } from '#protocols/pbft/evidence.ts';
 import type { Commit } from '#protocols/pbft/messages.ts';
 import { EvidencePool } from '#runtime/tab/replica/evidence-pool.ts';
 import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
@@ -12,12 +13,12 @@ class PoolFixture {
   readonly found: Evidence[] = [];
   /** Statements whose signatures were verified. */
   readonly looked: Signed[] = [];
-  readonly self: EvidencePool | null;
+  readonly self: EvidencePool;
 
-  constructor(protocol: 'pbft' | 'raft' = 'pbft') {
-    this.self = EvidencePool.of({
+  constructor() {
+    this.self = new EvidencePool(pbftAccountability, {
       self: memberIdOfSeat(0),
-      epoch: epochSettingOf({ ...pbftGenesis, protocol }),
+      epoch: epochSettingOf(pbftGenesis),
       verifier: {
         verify: (statement) => {
           this.looked.push(statement);
@@ -30,7 +31,7 @@ class PoolFixture {
   }
 
   async hear(status: SignatureStatus, ...statements: Signed[]): Promise<void> {
-    for (const statement of statements) this.self?.accepted(statement, status);
+    for (const statement of statements) this.self.accepted(statement, status);
     await new Promise((resolve) => setTimeout(resolve));
   }
 }
@@ -41,21 +42,21 @@ const vote = (i: number, name: string): Signed<Commit> => signedBySeat(i, commit
 
 test('[E2] two conflicting votes convict another replica, once; its own do not', async () => {
   const { self, found } = new PoolFixture();
-  for (const name of ['a', 'b']) self?.accepted(vote(3, name), 'verified');
-  self?.accepted(vote(3, 'c'), 'verified');
-  self?.signed(vote(0, 'a'));
-  for (const name of ['a', 'b']) self?.accepted(vote(0, name), 'verified');
+  for (const name of ['a', 'b']) self.accepted(vote(3, name), 'verified');
+  self.accepted(vote(3, 'c'), 'verified');
+  self.signed(vote(0, 'a'));
+  for (const name of ['a', 'b']) self.accepted(vote(0, name), 'verified');
   expect(found).toMatchObject([{ kind: 'E2', accused: memberIdOfSeat(3) }]);
 });
 
 test('[P9] it shows the certificates of decisions, including its own vote', async () => {
   const { self } = new PoolFixture();
-  self?.signed(vote(0, 'a'));
-  for (const i of [1, 2]) self?.accepted(vote(i, 'a'), 'verified');
-  for (const i of [1, 2]) self?.accepted(signedBySeat(i, commit(0, 2, 'b')), 'verified');
+  self.signed(vote(0, 'a'));
+  for (const i of [1, 2]) self.accepted(vote(i, 'a'), 'verified');
+  for (const i of [1, 2]) self.accepted(signedBySeat(i, commit(0, 2, 'b')), 'verified');
   // Requested at the same time, answered in order.
   const [first, second, all] = await Promise.all(
-    [slot(1), slot(2), null].map((asked) => self?.testify(asked)),
+    [slot(1), slot(2), null].map((asked) => self.testify(asked)),
   );
   expect(first?.certificates.map((votes) => votes.length)).toEqual([3]);
   expect(first?.statements).toEqual([]);
@@ -104,7 +105,7 @@ test('[V1] a false signature convicts nobody, hides no later statement, and is n
   expect(fixture.found).toMatchObject([{ kind: 'E2', accused: memberIdOfSeat(3) }]);
 
   await fixture.hear('unverified', { ...vote(2, 'a'), signature: forged }, vote(1, 'a'));
-  const shown = (await fixture.self?.testify(null))?.statements.map(({ signer }) => signer);
+  const shown = (await fixture.self.testify(null)).statements.map(({ signer }) => signer);
   expect(shown).toEqual([memberIdOfSeat(3), memberIdOfSeat(3), memberIdOfSeat(1)]);
 });
 
@@ -113,10 +114,6 @@ test('[V1] a vote with a copied signature does not block the true one', async ()
   const { signature } = vote(3, 'a');
   await fixture.hear('unverified', { ...vote(3, 'b'), signature });
   await fixture.hear('verified', vote(3, 'a'));
-  const shown = (await fixture.self?.testify(null))?.statements as Signed<Commit>[];
+  const shown = (await fixture.self.testify(null)).statements as Signed<Commit>[];
   expect(shown.map(({ body }) => body)).toEqual([commit(0, 1, 'a')]);
-});
-
-test('a protocol without signatures has no pool', () => {
-  expect(new PoolFixture('raft').self).toBeNull();
 });

@@ -1,5 +1,6 @@
 /** A lying replica: its messages, the report on its own screen, and its return to honesty. */
 import { describe, expect, test } from 'vitest';
+import { pbft } from '#protocols/pbft/protocol.ts';
 import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import { clientId, type MemberId } from '#protocols/shared/contract/ids.ts';
@@ -45,7 +46,7 @@ async function turn(behaviours: readonly Behaviour[], step: AnyReplica['step'] =
     readDisk: () => new Map(),
   };
   const tell = (lie: LieReport) => lies.push(lie);
-  const order = { protocol: 'pbft', behaviours, tools, tell } as const;
+  const order = { protocol: pbft, behaviours, tools, tell } as const;
   return { liar: await makeLiar({ state, step }, { ...order, sandbox: loadSandbox }), lies };
 }
 

@@ -18,7 +18,7 @@ export function prefetchRoom(): void {
   // Failures are ignored here: entering the room reports a module that does not load.
   void Promise.allSettled([
     import('./EnterRoom.svelte'),
-    import('#app/room/member-bundle.ts').then(({ prefetchWorkers }) => prefetchWorkers()),
+    import('#app/room/member-bundle.ts').then(({ platform }) => platform.fetchCode(['workers'])),
   ]);
 }
 

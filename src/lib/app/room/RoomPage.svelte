@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { defaultProtocol } from '#protocols/registry.ts';
   import type { RoomActions } from '#ui/screens/room/room-view.ts';
@@ -30,7 +30,6 @@
   import RemoteScreen from '#features/workshop/ui/remote/RemoteScreen.svelte';
   import RoomSlide from './RoomSlide.svelte';
   import SlideFoot from './SlideFoot.svelte';
-  import { prefetchWorkers } from '#runtime/version/prefetch.ts';
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import TabTitle from './TabTitle.svelte';
   import RunningRoom from './RunningRoom.svelte';
@@ -63,7 +62,6 @@
   const app = getApp();
   const { screens } = app;
   const view = $derived(screen.view);
-  onMount(prefetchWorkers);
   setRoomProtocol(() => view?.header.protocol ?? defaultProtocol);
   setTextFilter(() => screen.filterText);
   setPeopleDirectory(() => screen.peopleDirectory);

@@ -1,5 +1,4 @@
 /** The bundle that a member loads in a browser: the members' modules, the platform and the room's page. */
 export * from './member-modules.ts';
 export { browserMemberPlatform as platform } from '#runtime/tab/browser-member.ts';
-export { prefetchWorkers } from '#runtime/version/prefetch.ts';
 export { default as RoomPage } from './RoomPage.svelte';

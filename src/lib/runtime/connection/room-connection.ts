@@ -19,6 +19,7 @@ import { HallEntry, type RoomSideEvent } from '#runtime/room/entry/hall-entry.ts
 import type { RoomEntry, RoomEntryOptions } from '#runtime/room/entry/room-entry.ts';
 import { saveRoomRecord, loadRoomRecord } from '#runtime/room/entry/room-record.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { scheduleCodePrefetch } from '#runtime/version/code-schedule.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 
 export type RoomConnectionEvent<View extends HallContent> =
@@ -52,6 +53,7 @@ export class RoomConnection<View extends HallContent = HallContent> {
   /** The tab's entry as a member or as a hall guest; `null` while it moves between the two. */
   #side: RoomEntry | HallEntry<View> | null = null;
   #hasLeft = false;
+  readonly #stopPrefetch: () => void;
 
   constructor(
     options: RoomConnectionOptions<View>,
@@ -71,6 +73,9 @@ export class RoomConnection<View extends HallContent = HallContent> {
         return (host) => new code.GroupEntry({ ...options, platform, activities }, host);
       },
     });
+    this.#stopPrefetch = scheduleCodePrefetch(options.platform, () =>
+      [this.groups.entry?.room, this.#side].flatMap((entry) => entry?.codeDemand ?? []),
+    );
   }
 
   /** The active connections, to the group's room and to the main room, which must get the tab's lifecycle events. */
@@ -90,6 +95,7 @@ export class RoomConnection<View extends HallContent = HallContent> {
   leave(reason: CloseReason): void {
     if (this.#hasLeft) return;
     this.#hasLeft = true;
+    this.#stopPrefetch();
     this.groups.close(reason);
     this.#side?.leave(reason);
     this.#options.seat.close();

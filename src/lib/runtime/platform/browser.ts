@@ -1,6 +1,6 @@
 /** The platform of a browser's page. */
 import { browserStorage, openBroadcastChannel, tabStorage } from './site-data.ts';
-import { prefetchMemberCode } from '#runtime/version/prefetch.ts';
+import { fetchCode, prefetchCode } from '#runtime/version/prefetch.ts';
 import { browserThreadPlatform } from './browser-thread.ts';
 import type { PagePlatform, Socket, SocketEvents, TabEvent } from './platform.ts';
 
@@ -22,7 +22,8 @@ export const browserPagePlatform: PagePlatform = {
   openChannel: openBroadcastChannel,
   openSocket,
   fetch: (url) => fetch(url),
-  prefetchMemberCode,
+  fetchCode,
+  prefetchCode,
   href: () => location.href,
   isReloaded() {
     const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];

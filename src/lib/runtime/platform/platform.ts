@@ -5,6 +5,7 @@
  * straight from the system: nothing depends on their values.
  */
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
+import type { CodePart } from '#runtime/version/member-files.ts';
 import type { Clock } from './clock.ts';
 
 /** The services that every thread has, whether it is a page or a worker. */
@@ -78,8 +79,10 @@ export interface PagePlatform extends Platform {
   /** Opens a WebSocket. Never calls back before it returns. */
   openSocket(url: string, events: SocketEvents): Socket;
   fetch(url: URL): Promise<Pick<Response, 'status' | 'json'>>;
-  /** Downloads the JavaScript that members need into the cache, without running it. Rejects on failure or abort. */
-  prefetchMemberCode(signal: AbortSignal): Promise<void>;
+  /** Downloads the files of these parts into the browser's cache, without running them. Rejects on failure. */
+  fetchCode(parts: readonly CodePart[]): Promise<void>;
+  /** Like {@link fetchCode}, but in the background, and in the order of `parts`. Also rejects if `signal` aborts. */
+  prefetchCode(parts: readonly (CodePart | 'all')[], signal: AbortSignal): Promise<void>;
   /** The address of the page. */
   href(): string;
   /** Whether this page was loaded by a reload of its tab. */

@@ -15,7 +15,11 @@ import type {
   IncarnationHeader,
   SavedRunLine,
 } from '#runtime/room/recording/saved-run-format.ts';
-import { loadCoreFactory, type CoreFactory } from '#runtime/tab/replica/core-factory.ts';
+import {
+  loadCoreFactory,
+  loadEpochProtocol,
+  type CoreFactory,
+} from '#runtime/tab/replica/core-factory.ts';
 import { makeLiar } from '#runtime/tab/replica/make-liar.ts';
 import {
   eventFromRecording,
@@ -133,7 +137,8 @@ export class ReplayedIncarnation implements IncarnationSteps {
 
   async #start(): Promise<void> {
     const { member: self, genesis, base, source = null } = this.head;
-    const origin = { self, epoch: epochSettingOf(genesis), base, source };
+    const epoch = epochSettingOf(genesis);
+    const origin = { self, protocol: await loadEpochProtocol(epoch), epoch, base, source };
     try {
       this.#create = await loadCoreFactory(origin, { sandbox: () => this.#loadSandbox() });
     } catch (error) {
@@ -254,7 +259,8 @@ export class ReplayedIncarnation implements IncarnationSteps {
     const honest = this.#honest;
     if (!create || !honest) return;
     const { member: self, genesis } = this.head;
-    const { voters, timing, protocol } = epochSettingOf(genesis);
+    const epoch = epochSettingOf(genesis);
+    const { voters, timing } = epoch;
     const createTwin = (): AnyReplica => create().core;
     const tools = { self, voters, timing, createTwin, readDisk: () => this.#disk };
     const tell = () => undefined;
@@ -262,7 +268,7 @@ export class ReplayedIncarnation implements IncarnationSteps {
     const declared = declaredLies(behaviours, { hasLied: true });
     const observer = { changed: () => (this.declared = declared) };
     this.#current = await makeLiar(honest, {
-      protocol,
+      protocol: await loadEpochProtocol(epoch),
       behaviours,
       tools,
       tell,

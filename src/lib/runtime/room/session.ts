@@ -505,6 +505,9 @@ export class RoomSession implements RoomHandle {
   #adopt(event: RoomConfigUpdate): void {
     if (this.#left) return;
     const { roomConfig } = event;
+    // People join one by one, but all workers start at once, and the server may be gone by then. They report a failure.
+    const { protocol } = roomConfig.genesis?.genesis ?? roomConfig;
+    this.platform.fetchCode(['workers', protocol]).catch(() => undefined);
     this.controls.followHeals(roomConfig.heals);
     if (roomConfig.genesis) this.#enter(roomConfig.genesis.genesis);
     if (!roomConfig.lies) this.controls.stopLying();

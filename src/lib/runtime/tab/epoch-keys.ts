@@ -5,29 +5,24 @@ import { utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
-import { protocolNamed } from '#protocols/registry.ts';
-import { withoutLongBatch } from '#runtime/budget/command-limit.ts';
-import {
-  createAggregateVerifier,
-  BlsScheme,
-  createBlsShareSigner,
-} from '#runtime/host/crypto/bls.ts';
 import {
   createEpochSigner,
   EpochVerifier,
   createSigningKey,
 } from '#runtime/host/crypto/signatures.ts';
-import type { Signer, ThresholdJobRunner } from '#runtime/host/crypto/signer.ts';
-import { createThresholdShareSigner, ThresholdBls } from '#runtime/host/crypto/threshold-bls.ts';
-import { runThresholdJob } from '#runtime/host/crypto/threshold.ts';
+import type { Signer } from '#runtime/host/crypto/signer.ts';
 import type { EpochConfig } from './worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 /** The domain that every signature of the epoch covers. */
-export function signingDomainOf({ protocol, genesis, number }: EpochConfig): SigningDomain {
-  const { version } = protocolNamed(protocol);
+export function signingDomainOf(epoch: EpochConfig): SigningDomain {
+  const { protocol, protocolVersion: version, genesis, number } = epoch;
   return { protocol, version, cluster: genesis, epoch: number };
 }
+
+/** Loads BLS; `null` if the epoch has no BLS keys. */
+const loadShares = ({ deal, shareKeys }: EpochConfig, { load }: Platform) =>
+  deal || shareKeys.length > 0 ? load(() => import('./epoch-shares.ts')) : null;
 
 export interface EpochSignerOptions {
   readonly self: MemberId;
@@ -40,13 +35,11 @@ export interface EpochSignerOptions {
 /** Signs as `self`. */
 export async function signerForEpoch(
   options: EpochSignerOptions,
-  { crypto }: Platform,
+  platform: Platform,
 ): Promise<Signer> {
   const { self, secretKey, epoch, verifier = null } = options;
-  const { deal, voters, shareKeys } = epoch;
-  const holder = await createSigningKey(self, secretKey, crypto);
-  const own = shareKeys.length > 0 ? createBlsShareSigner(secretKey).share : undefined;
-  const share = deal ? createThresholdShareSigner(deal, voters.indexOf(self), secretKey) : own;
+  const holder = await createSigningKey(self, secretKey, platform.crypto);
+  const share = (await loadShares(epoch, platform))?.shareSignerOf(epoch, self, secretKey);
   return createEpochSigner(
     { ...holder, ...(share && { share }) },
     signingDomainOf(epoch),
@@ -68,27 +61,17 @@ export async function sybilSignerForEpoch(
 }
 
 /** Creates the epoch's signature verifier. The keys were already checked against the roster's ids with the genesis. */
-export function verifierForEpoch(
+export async function verifierForEpoch(
   epoch: EpochConfig,
-  { crypto, randomBytes, commandBytesMax }: Platform,
-): EpochVerifier {
+  platform: Platform,
+): Promise<EpochVerifier> {
   const keys = new Map(epoch.voters.map((voter, i) => [voter, epoch.keys[i] as string]));
-  const { voters, shareKeys, deal } = epoch;
   const domain = signingDomainOf(epoch);
-  if (deal) {
-    const scheme = new ThresholdBls(domain, voters, deal, randomBytes);
-    const threshold: ThresholdJobRunner = {
-      answer: (job) =>
-        crypto.runInTimeSlice(() =>
-          withoutLongBatch(runThresholdJob(scheme, job), commandBytesMax),
-        ),
-    };
-    return new EpochVerifier(domain, keys, crypto, { threshold });
-  }
-  if (shareKeys.length === 0) return new EpochVerifier(domain, keys, crypto);
-  const aggregates = createAggregateVerifier(
-    new BlsScheme(domain, voters, shareKeys),
-    crypto.runInTimeSlice,
+  const shares = await loadShares(epoch, platform);
+  return new EpochVerifier(
+    domain,
+    keys,
+    platform.crypto,
+    shares?.shareVerifiersOf(epoch, domain, platform),
   );
-  return new EpochVerifier(domain, keys, crypto, { aggregates });
 }

@@ -51,6 +51,9 @@ export interface EpochConfig {
   /** The number of the epoch, from 1. */
   readonly number: number;
   readonly protocol: RoomProtocolName;
+  /** These two are from the protocol's outline, because workers do not have the registry. */
+  readonly protocolVersion: number;
+  readonly protocolFolder: string;
   readonly voters: readonly ReplicaId[];
   /** Public keys of `voters`, in their order: 64 hex digits each. */
   readonly keys: readonly string[];
@@ -200,6 +203,8 @@ export type FromReplicaWorker =
   | { readonly type: 'booted' }
   /** Answers each `behave`, once its lies are in force or have failed to load. */
   | { readonly type: 'behaved' }
+  /** The code of the epoch's protocol did not load, so the replica cannot start. */
+  | { readonly type: 'codeMissing' }
   /** The code of the lies that were requested last did not load, so the replica tells none of them. */
   | { readonly type: 'liesMissing' }
   /** The replica stopped. `damaged` means that its disk is unusable forever. `line` is where a student's file failed. */

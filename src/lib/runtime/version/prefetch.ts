@@ -3,40 +3,46 @@
  * code, and because a browser remembers a failed import until the page reloads.
  */
 import { browserSubtleCrypto, hasEd25519 } from '#runtime/host/crypto/ed25519.ts';
-import { memberFilesPathOf, type MemberFiles } from './member-files.ts';
+import { isSodiumFile, memberFilesPathOf, type MemberFiles } from './member-files.ts';
 import { buildVersion } from './version.ts';
 
-/**
- * Prefetches the workers' code before the first epoch, because the server may be gone by then. libsodium, where needed,
- * is fetched for every protocol: people join one by one, but all their workers start at the same moment.
- */
-export function prefetchWorkers(): void {
-  // If this fails, the replica itself reports that its program failed to load.
-  void listFiles(['workers'])
-    .then((paths) => Promise.all(paths.map((path) => download(path))))
-    .catch(() => undefined);
+type Parts = readonly (keyof MemberFiles)[];
+
+/** The files that this page has downloaded. */
+const cached = new Set<string>();
+
+/** Downloads the files of these parts side by side. Rejects if one fails. */
+export async function fetchCode(parts: Parts): Promise<void> {
+  await Promise.all((await missingFilesOf(parts)).map((path) => download(path)));
 }
 
-/** Prefetches the code of members for a guest in the hall, one file at a time. Finished files stay cached on abort. */
-export async function prefetchMemberCode(signal: AbortSignal): Promise<void> {
+/** Downloads the files of these parts in the background, one at a time. Finished files stay cached on abort. */
+export async function prefetchCode(parts: Parts, signal: AbortSignal): Promise<void> {
   const options = { signal, priority: 'low' } as const;
-  for (const path of await listFiles(['page', 'workers'], options)) await download(path, options);
+  for (const path of await missingFilesOf(parts, options)) await download(path, options);
 }
 
-async function listFiles(
-  parts: readonly ('page' | 'workers')[],
-  options?: RequestInit,
-): Promise<readonly string[]> {
+let list: MemberFiles | null = null;
+
+async function missingFilesOf(parts: Parts, options?: RequestInit): Promise<readonly string[]> {
   // Only the build writes the list of files, so the dev server has none.
   if (import.meta.env.DEV) return [];
-  const list = await download(memberFilesPathOf(buildVersion), options);
-  const files = JSON.parse(new TextDecoder().decode(list)) as MemberFiles;
-  const sodium = (await hasEd25519(browserSubtleCrypto())) ? [] : files.sodium;
-  return [...parts.flatMap((part) => files[part]), ...sodium];
+  const path = memberFilesPathOf(buildVersion);
+  const files = (list ??= JSON.parse(
+    new TextDecoder().decode(await download(path, options)),
+  ) as MemberFiles);
+  const needsSodium = !(await hasEd25519(browserSubtleCrypto()));
+  // The names may come from a facilitator, so some may be unknown.
+  const paths = parts.flatMap((part) => (Object.hasOwn(files, part) ? files[part] : []));
+  return [...new Set(paths)].filter(
+    (one) => !cached.has(one) && (needsSodium || !isSodiumFile(one)),
+  );
 }
 
 async function download(path: string, options?: RequestInit): Promise<ArrayBuffer> {
   const response = await fetch(path, options);
   if (!response.ok) throw new Error(`${path} is missing.`);
-  return response.arrayBuffer();
+  const bytes = await response.arrayBuffer();
+  cached.add(path);
+  return bytes;
 }

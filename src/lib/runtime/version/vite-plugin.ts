@@ -2,10 +2,11 @@
  * Vite plugins that write two lists of the build's files:
  * - Files that the offline copy fetches only on first use, which cuts it from 4.8 MB to 2.5 MB (gzip). These are the
  * editor, TypeScript, the judge, the sandbox, and libsodium, which over https only older browsers need.
- * - Files that a member of a room needs. Tabs prefetch them.
+ * - Files that a member of a room needs, by part. Tabs prefetch them.
  */
 import { posix } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
+import { protocolNamed, roomProtocolNames, type RoomProtocolName } from '#protocols/registry.ts';
 import { memberFilesPathOf, type MemberFiles } from './member-files.ts';
 
 /** Lazy imports of these modules load on demand. Modules that other code imports statically stay in the offline copy. */
@@ -30,36 +31,68 @@ const outlineOf = (chunk: Rolldown.OutputChunk) => ({
 type Chunk = ReturnType<typeof outlineOf>;
 
 const hallModules = [/\/pages\/EnterRoom\.svelte$/, /\/shell\/app\.svelte\.ts$/];
-/**
- * The modules to prefetch for a member. They include the diagrams of the usual protocols, which a running room loads at
- * once. Raft has no diagram of its own.
- */
-const memberModules = [
-  /\/room\/member-bundle\.ts$/,
-  /\/protocols\/pbft\/(SlotMatrix\.svelte|wall\.ts)$/,
-  /\/protocols\/hotstuff\/(ChainedTree\.svelte|wall\.ts)$/,
-];
+const pageModules = [/\/room\/member-bundle\.ts$/];
 const workerModules = [/\/clock\.worker\.ts$/, /\/client\.worker\.ts$/, /\/replica\.worker\.ts$/];
+const lessonModules: readonly RegExp[] = [];
+const signingModules = [/\/replica-signing\.ts$/, /\/libsodium-wrappers\//];
+const blsModules = [/\/epoch-shares\.ts$/];
+
+/** What the replica's worker loads for a protocol. A student's file also needs the sandbox, which loads on demand. */
+function coreModulesOf(name: RoomProtocolName): RegExp[] {
+  const { folder, signed, needsDealer } = protocolNamed(name);
+  const core = new RegExp(`/protocols/${folder}/(protocol|room-outline)\\.ts$`);
+  return [core, ...(signed ? signingModules : []), ...(needsDealer ? blsModules : [])];
+}
 
 function memberFilesOf(chunks: ReadonlyMap<string, Chunk>): MemberFiles {
-  function chunksWith(module: RegExp): string[] {
-    const found = [...chunks].filter(([, { modules }]) => modules.some((id) => module.test(id)));
-    if (found.length === 0) throw new Error(`The build has no module ${module}.`);
-    return found.map(([path]) => path);
-  }
-  function filesFor(modules: readonly RegExp[]): string[] {
-    const paths = new Set(modules.flatMap(chunksWith));
-    for (const path of paths)
-      for (const other of chunks.get(path)?.staticImports ?? []) paths.add(other);
+  const matching = (module: RegExp, among: readonly string[]): string[] =>
+    among.filter((path) => chunks.get(path)?.modules.some((id) => module.test(id)));
+  function withImports(roots: readonly string[], next: (chunk: Chunk) => string[]): string[] {
+    const paths = new Set(roots);
+    for (const path of paths) {
+      const chunk = chunks.get(path);
+      for (const other of chunk ? next(chunk) : []) paths.add(other);
+    }
     return [...paths];
   }
-  const inHall = filesFor(hallModules);
-  return {
-    page: filesFor(memberModules).filter((path) => !inHall.includes(path)),
-    workers: filesFor(workerModules),
-    sodium: [...chunks.keys()].filter((path) => path.includes('/libsodium-')),
-  };
+  const startFilesOf = (roots: readonly string[]): string[] =>
+    withImports(roots, ({ staticImports }) => staticImports);
+  const filesFor = (modules: readonly RegExp[], among: readonly string[]): string[] =>
+    modules.flatMap((module) => {
+      const found = matching(module, among);
+      if (found.length === 0) throw new Error(`The build has no module ${module}.`);
+      return startFilesOf(found);
+    });
+
+  const all = [...chunks.keys()];
+  const ofPage = all.filter((path) => !path.includes('/workers/'));
+  // Each worker has its own build, so the workers that replay a run have other files with the same modules.
+  const ofReplica = withImports(matching(/\/replica\.worker\.ts$/, all), (chunk) => [
+    ...chunk.staticImports,
+    ...chunk.lazyImports,
+  ]);
+  const inHall = filesFor(hallModules, ofPage);
+  const page = without(filesFor(pageModules, ofPage), inHall);
+  const workers = without(filesFor(workerModules, all), []);
+  const inRoom = [...inHall, ...page, ...workers];
+  const protocolParts = roomProtocolNames.map((name) => {
+    const pictures = matching(
+      new RegExp(`/cluster/protocols/${protocolNamed(name).folder}/`),
+      ofPage,
+    );
+    const core = filesFor(coreModulesOf(name), ofReplica);
+    return [name, without([...core, ...startFilesOf(pictures)], inRoom)] as const;
+  });
+  const lessons = without(filesFor(lessonModules, ofPage), inRoom);
+  const protocols = Object.fromEntries(protocolParts) as Record<RoomProtocolName, string[]>;
+  const parts = { page, workers, ...protocols, lessons };
+  const everything = [...Object.values(parts).flat(), ...filesFor(blsModules, ofReplica)];
+  return { ...parts, all: without(everything, []) };
 }
+
+/** Each of `paths` once, except `others`. */
+const without = (paths: readonly string[], others: readonly string[]): string[] =>
+  [...new Set(paths)].filter((path) => !others.includes(path));
 
 /** @returns a plugin for the page's build, and one for the builds of its workers */
 export function fileListPlugins(version: string): { page: Plugin; worker: Plugin } {

@@ -1,6 +1,6 @@
 /** Saved runs of students' files: the code runs only when it is allowed to, and a page needs only its tapes. */
 import { expect, test } from 'vitest';
-import { ownOutline } from '#protocols/own/protocol.ts';
+import { ownOutline } from '#protocols/own/outline.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
 import { replayJob, type ForeignCodeMode } from '#runtime/replay/jobs.ts';
 import { replaySavedRun } from '#runtime/replay/replay.ts';

@@ -1,7 +1,7 @@
 /** The figures of a protocol, computed from its quorums, its formulas and a simulated run. */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
-import { seatsForOneFault, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
+import { seatsForOneFault, type AnyOutline, type ProtocolName } from '#protocols/registry.ts';
 import { recordMessageFlow } from './message-flow.ts';
 
 export interface ProtocolKeyFigure {
@@ -47,7 +47,7 @@ export function protocolKeyFiguresOf(harness: AnyHarness, guide: Guide): Protoco
 }
 
 /** The message complexity. The value is the formula of the cheapest case, and the remark lists the other cases. */
-function messagesOf({ messageCounts, instances, terms }: AnyProtocol): ProtocolKeyFigure[] {
+function messagesOf({ messageCounts, instances, terms }: AnyOutline): ProtocolKeyFigure[] {
   const [cheapest, ...others] = messageCounts?.formulas.toReversed() ?? [];
   if (!cheapest) return [];
   const unit = messageCounts?.countedPer ?? (instances ? 'decision' : terms.entry);

@@ -1,6 +1,6 @@
 /** The labels and captions of a message flow's diagram. */
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
-import type { AnyProtocol } from '#protocols/registry.ts';
+import type { AnyOutline } from '#protocols/registry.ts';
 import type {
   MessageFlow,
   FlowFault,
@@ -18,7 +18,7 @@ const sharedMeanings: Readonly<Record<string, string>> = {
   ForwardReplies: 'the leader returns the answer the same way',
 };
 
-export function flowFaultTitle(fault: FlowFault, { terms }: AnyProtocol): string {
+export function flowFaultTitle(fault: FlowFault, { terms }: AnyOutline): string {
   if (fault === 'none') return 'No fault';
   return fault === 'leader' ? `The ${terms.roles.leader} is down` : 'One replica is down';
 }
@@ -35,7 +35,7 @@ export function messageCountsIn({ messages }: FlowStep): { name: string; count: 
 /** Each kind of message in `flow` with its meaning; empty if neither the guide nor the protocol gives one. */
 export function messageMeaningsIn(
   { steps }: MessageFlow,
-  { terms }: AnyProtocol,
+  { terms }: AnyOutline,
   { messages: written = {} }: Guide,
 ): { name: string; meaning: string }[] {
   const meaningOf = ({ name, kind }: FlowMessage): string =>
@@ -60,7 +60,7 @@ export interface FlowLane {
 /** The diagram's lanes: the client, if there is one, and then the replicas, starting with the leader. */
 export function flowLanesOf(
   { names, leader, crashed }: MessageFlow,
-  protocol: AnyProtocol,
+  protocol: AnyOutline,
 ): FlowLane[] {
   const { instances, terms } = protocol;
   const takesTurns = !instances && terms.staleLeaderText === null;

@@ -10,7 +10,12 @@ import {
 import type { MessageClassifier } from '#protocols/shared/contract/display/counts.ts';
 import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { seatsForOneFault, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
+import {
+  seatsForOneFault,
+  type AnyOutline,
+  type AnyProtocol,
+  type ProtocolName,
+} from '#protocols/registry.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
@@ -59,7 +64,7 @@ export interface MessageFlow {
 }
 
 /** The faults that the diagram offers. A leader crash is offered only with a log: other protocols elect no new leader. */
-export const flowFaultsOf = ({ terms, instances }: AnyProtocol): readonly FlowFault[] =>
+export const flowFaultsOf = ({ terms, instances }: AnyOutline): readonly FlowFault[] =>
   terms.roleLegend.leader === null || instances
     ? ['none', 'follower']
     : ['none', 'follower', 'leader'];

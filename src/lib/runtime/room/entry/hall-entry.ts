@@ -2,10 +2,10 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { admissionOf } from '#signaling/rules/signed-policy.ts';
-import { scheduleCodePrefetch } from '#runtime/hall/code-prefetch.ts';
 import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import { HallGuest } from '#runtime/hall/guest.ts';
 import { linksSurviveSleepMs } from '#runtime/tab/lifecycle.ts';
+import type { CodeDemand } from '#runtime/version/code-schedule.ts';
 import type { MemberEntryEvent, RoomEntryOptions } from './room-entry.ts';
 import { saveRoomRecord, loadRoomRecord } from './room-record.ts';
 import { SignalingClient, type SignalingEvent } from './signaling-client.ts';
@@ -46,8 +46,6 @@ export class HallEntry<View extends HallContent> {
   readonly #signaling: SignalingClient;
   readonly #guest: HallGuest<View>;
   readonly #stopPolling: () => void;
-  /** Cancels the prefetch of the modules that members need; `null` for a screen that only watches. */
-  readonly #stopPrefetch: (() => void) | null;
   /** When the tab was last seen visible, by the wall clock, which keeps running while the device sleeps. */
   #seenAt: number;
   #isShown = false;
@@ -79,8 +77,15 @@ export class HallEntry<View extends HallContent> {
       store: seat,
       isWatching: !wantsSeat,
     });
-    this.#stopPrefetch = wantsSeat ? scheduleCodePrefetch(platform, this.#guest) : null;
     connection.on((event) => this.#onSignaling(event));
+  }
+
+  /** `null` for a screen that only watches. Votes can be sent and retried only during a question, so they go first. */
+  get codeDemand(): CodeDemand | null {
+    if (!this.#options.wantsSeat) return null;
+    const { people, view, isHostReachable } = this.#guest.state;
+    const isLinkBusy = view.lesson?.phase === 'ask' || !isHostReachable;
+    return { people, isLinkBusy, upcoming: ['page', 'workers'] };
   }
 
   /** Enters the hall. A guest who was there before comes back, even if the server does not know the room yet. */
@@ -123,7 +128,6 @@ export class HallEntry<View extends HallContent> {
   disconnect(): void {
     this.#isClosed = true;
     this.#stopPolling();
-    this.#stopPrefetch?.();
     this.#guest.close();
     this.#signaling.close();
   }

@@ -43,6 +43,7 @@ import { roomConnectorFor, type RoomConnector } from './connector.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
 import type { HallHost } from '#runtime/hall/host.ts';
+import type { CodeDemand } from '#runtime/version/code-schedule.ts';
 
 /** On an unstable network all links are replaced at most this often, in ms: each is an RTCPeerConnection. */
 const restartEveryMs = 5_000;
@@ -57,6 +58,9 @@ const presentMemberOf = ({ id, name, signer }: Seat): PresentMember => ({
   name,
   publicKey: bytesToHex(signer.publicKey),
 });
+
+/** How long the start of an epoch may keep a Wi-Fi busy, in ms. */
+const epochStartMs = 10_000;
 
 /** Whether `newcomer` may join at once: the policy admits it as a member, and no present member has a similar name. */
 const mayEnter = ({ policy, members }: RoomSession, newcomer: PresentMember): boolean =>
@@ -176,6 +180,16 @@ export class RoomEntry {
           void this.#arrivals.run(() => this.#onSignaling(event));
       }
     });
+  }
+
+  /** The start of an epoch needs the link: on this tab, and on those of the others, who may load their code longer. */
+  get codeDemand(): CodeDemand {
+    const run = this.#handle?.session.run;
+    const isStarting = run
+      ? run.machine?.state.condition === 'starting' ||
+        this.#options.platform.clock.now() < run.enteredAt + epochStartMs
+      : !this.#handle || this.#options.group !== null;
+    return { people: this.#present.size, isLinkBusy: isStarting, upcoming: [] };
   }
 
   /** Enters the room. A seat that was in it before comes back, even if the server no longer knows the room. */

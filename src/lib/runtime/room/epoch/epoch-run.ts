@@ -10,6 +10,7 @@ import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.
 import type { HistoryPage } from '#runtime/tab/client/client-history.ts';
 import { ClientMachine, type ClientMachineEvent } from '#runtime/tab/client/client-machine.ts';
 import {
+  codeMissingText,
   type ReplicaMachineEvent,
   type ReplicaMachineState,
   ReplicaMachine,
@@ -18,6 +19,7 @@ import type { ClientLoadOptions } from '#runtime/tab/client/load.ts';
 import type { ManualStep, WaitingInput } from '#runtime/tab/replica/waiting-input.ts';
 import type { EpochConfig, ClientLoadReport } from '#runtime/tab/worker-messages.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
+import { refetchCode } from '#runtime/version/code-schedule.ts';
 import { epochSettingOf, protocolVersionProblem, type Genesis } from './genesis.ts';
 import type { RoomFiles } from '../files/room-files.ts';
 import { LostWriteTracker } from '../seats/lost-writes.ts';
@@ -38,12 +40,16 @@ import {
 } from '../corroboration.ts';
 
 /** An event from the epoch's workers, or `lostWrites`: the disk has lost writes that it had acknowledged. */
-export type EpochEvent = ReplicaMachineEvent | ClientMachineEvent | { readonly type: 'lostWrites' };
+export type EpochEvent =
+  | Exclude<ReplicaMachineEvent, { readonly type: 'codeMissing' }>
+  | ClientMachineEvent
+  | { readonly type: 'lostWrites' };
 
 /** If the initial state has not arrived after this long, the user is told. The replica still starts if it arrives. */
 const stateMsMax = 30_000;
 const noState = 'Nobody has sent the store that this cluster starts with. This tab keeps asking.';
-const notLoaded = 'A part of Synod did not load. Check your network, and reload the page.';
+/** How often in an epoch a replica starts again by itself, because its code was missing and has been fetched. */
+const codeRestartsMax = 5;
 
 interface EpochParts {
   readonly platform: MemberPlatform;
@@ -79,6 +85,7 @@ export class EpochRun {
   /** Supplies the initial state; `null` before {@link begin}, and once the replica has asked for it. */
   #loadBase: BaseLoader | null = null;
   #base: StoreSnapshot | null = null;
+  #codeRestarts = 0;
   #frozen = false;
   #device = faultlessDevice;
   #watched: readonly string[] = [];
@@ -164,7 +171,7 @@ export class EpochRun {
     if (this.setting.protocol !== 'own') return this.machine.start(next.incarnation);
     const source = await this.#files.sourceIn(this.setting.cluster).catch(() => null);
     if (this.#over.signal.aborted) return;
-    if (source === null) this.#halt(notLoaded, false);
+    if (source === null) this.#halt(codeMissingText, false);
     else this.machine.start(next.incarnation, source);
   }
 
@@ -262,10 +269,20 @@ export class EpochRun {
 
   #onMachineEvent(event: ReplicaMachineEvent): void {
     if (event.type === 'condition') return this.#onCondition(event.state);
+    if (event.type === 'codeMissing') return void this.#restartWithCode();
     if (event.type === 'waiting') this.waiting = event.waiting;
     if (event.type === 'unstored') this.lostWrites.report(event.unstored);
     this.#emit(event);
     if (event.type === 'send' && event.recorded !== '') this.#record(event.recorded);
+  }
+
+  /** A browser may remember a failed import, but a new worker does not. */
+  async #restartWithCode(): Promise<void> {
+    if (++this.#codeRestarts > codeRestartsMax) return;
+    const halt = this.machine?.state;
+    await refetchCode(this.#platform, ['workers', this.setting.protocol], this.#over.signal);
+    // Its owner may have restarted it meanwhile.
+    if (!this.#over.signal.aborted && this.machine?.state === halt) await this.restart();
   }
 
   #record(text: string): void {

@@ -147,12 +147,14 @@ export const epochTimingOf = ({ profile, protocol, roster }: Genesis): Timing =>
 export function epochSettingOf(genesis: Genesis): EpochConfig {
   const { founder, members } = genesis;
   const voters = genesis.roster.map(({ id }) => id);
-  const toleratesLiars = protocolNamed(genesis.protocol).signed;
+  const { signed: toleratesLiars, version, folder } = protocolNamed(genesis.protocol);
   return {
     cluster: clusterIdOf(genesis),
     genesis: genesisDigest(genesis),
     number: genesis.epoch,
     protocol: genesis.protocol,
+    protocolVersion: version,
+    protocolFolder: folder,
     voters,
     keys: genesis.roster.map(({ publicKey }) => publicKey),
     shareKeys: genesis.roster.flatMap(({ shareKey }) => shareKey?.key ?? []),

@@ -15,7 +15,6 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/signed.ts';
 import { StatementArchive } from '#protocols/shared/kit/evidence/statement-archive.ts';
-import { protocolNamed } from '#protocols/registry.ts';
 import type { Verifier } from '#runtime/host/crypto/signer.ts';
 import { signingDomainOf } from '../epoch-keys.ts';
 import type { EpochConfig, WitnessedStatements } from '../worker-messages.ts';
@@ -46,12 +45,6 @@ export class EvidencePool {
     const { voters, switches } = epoch;
     this.#verification = { domain: signingDomainOf(epoch), voters, switches, ...noChecks };
     this.#watch = rules.createWatch(this.#verification);
-  }
-
-  /** The pool of a replica in an epoch; `null` in a protocol without evidence. */
-  static of(options: EvidencePoolOptions): EvidencePool | null {
-    const { accountability } = protocolNamed(options.epoch.protocol);
-    return accountability && new EvidencePool(accountability, options);
   }
 
   /** Takes a statement that this replica signed. */

@@ -1,7 +1,7 @@
 /** Stores the statements of a pool, so that they survive a crash of the worker. */
+import type { Accountability } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/signed.ts';
-import { protocolNamed } from '#protocols/registry.ts';
 import { StatementStore } from '../storage/statement-store.ts';
 import type { EvidencePool } from './evidence-pool.ts';
 import type { EpochConfig } from '../worker-messages.ts';
@@ -20,12 +20,10 @@ type StatementListeners = Pick<EvidencePool, 'signed' | 'accepted'>;
 export function persistStatements(
   platform: Platform,
   pool: EvidencePool,
-  self: ReplicaId,
-  epoch: EpochConfig,
-): StatementListeners | null {
-  const { accountability } = protocolNamed(epoch.protocol);
-  if (!accountability) return null;
-  const store = new StatementStore(platform, self, epoch.cluster, accountability.statement);
+  { self, epoch }: { readonly self: ReplicaId; readonly epoch: EpochConfig },
+  rules: Accountability,
+): StatementListeners {
+  const store = new StatementStore(platform, self, epoch.cluster, rules.statement);
   void store.load().then((statements) => {
     pool.restore(statements);
     repeatOnClock(platform.clock, writeMs, () => void store.flush());

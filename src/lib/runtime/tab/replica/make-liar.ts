@@ -6,12 +6,7 @@ import {
   type LiarContext,
 } from '#protocols/shared/checking/behaviour.ts';
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
-import {
-  isBuiltIn,
-  protocolNamed,
-  type AnyProtocol,
-  type RoomProtocolName,
-} from '#protocols/registry.ts';
+import type { AnyProtocol } from '#protocols/registry.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { shortPositionOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
@@ -27,12 +22,13 @@ import {
   describeRequests,
 } from '../message-description.ts';
 import { lieReportsMax, type LieReport, type LieReportMessage } from '../worker-messages.ts';
+import type { EpochProtocol } from './core-factory.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 export type LiarTools = Omit<LiarContext<unknown, unknown, unknown>, 'state'>;
 
 export interface LiarOptions {
-  readonly protocol: RoomProtocolName;
+  readonly protocol: EpochProtocol;
   readonly behaviours: readonly Behaviour[];
   readonly tools: LiarTools;
   readonly tell: (lie: LieReport) => void;
@@ -49,7 +45,7 @@ type AnyTampering = Tampering<unknown, unknown>;
 export async function makeLiar(
   honest: AnyReplica,
   {
-    protocol: name,
+    protocol,
     behaviours,
     tools,
     tell,
@@ -58,8 +54,7 @@ export async function makeLiar(
     load = (importing) => importing(),
   }: LiarOptions,
 ): Promise<AnyReplica> {
-  if (!isBuiltIn(name)) return honest;
-  const protocol = protocolNamed(name);
+  if (!('harness' in protocol)) return honest;
   const harness = await load(() => protocol.harness());
   const menu = [...harness.behaviours];
   if (behaviours.some(({ what }) => what === ownLieId)) {

@@ -46,6 +46,8 @@ export type ReplicaMachineEvent =
   | { readonly type: 'hung' }
   | Exclude<FromReplicaWorker, { readonly type: 'booted' | 'halted' | 'testimony' | 'alive' }>;
 
+export const codeMissingText = 'The code of this replica did not load. Check your network.';
+
 export class ReplicaMachine {
   readonly #platform: MemberPlatform;
   readonly #options: ReplicaMachineOptions;
@@ -114,7 +116,12 @@ export class ReplicaMachine {
       else if (data.type === 'send') this.#emit({ ...data, recorded: '' });
       else if (data.type === 'unstored') this.#emit(data);
     };
-    worker.onerror = (event) => this.#fail(worker, event.message || 'its program failed to load');
+    worker.onerror = ({ message }) => {
+      if (this.#worker !== worker) return;
+      // An error event without a message means that the worker's script did not load.
+      if (message) this.#halt({ why: `The replica stopped: ${message}.`, forGood: false });
+      else this.#onWorkerMessage({ type: 'codeMissing' });
+    };
     this.#worker = worker;
     this.#windows = new FlowWindows();
     this.#pendingLieChanges = 0;
@@ -242,14 +249,14 @@ export class ReplicaMachine {
       case 'booted':
         return this.#become({ condition: 'running' });
       case 'halted':
-        this.#worker?.terminate();
-        this.#worker = null;
-        return this.#become({
-          condition: 'halted',
+        return this.#halt({
           why: message.why,
           forGood: message.damaged,
           ...(message.line !== undefined && { line: message.line }),
         });
+      case 'codeMissing':
+        this.#halt({ why: codeMissingText, forGood: false });
+        return this.#emit(message);
       case 'alive':
         return this.#watchdog.arm();
       case 'read':
@@ -269,17 +276,14 @@ export class ReplicaMachine {
   }
 
   #onHang(): void {
-    this.#worker?.terminate();
-    this.#worker = null;
-    this.#become({ condition: 'halted', why: hungWorkerFailure.text, forGood: false });
+    this.#halt({ why: hungWorkerFailure.text, forGood: false });
     this.#emit({ type: 'hung' });
   }
 
-  #fail(worker: WorkerHandle, why: string): void {
-    if (this.#worker !== worker) return;
-    worker.terminate();
+  #halt(reason: Omit<Extract<ReplicaMachineState, { condition: 'halted' }>, 'condition'>): void {
+    this.#worker?.terminate();
     this.#worker = null;
-    this.#become({ condition: 'halted', why: `The replica stopped: ${why}.`, forGood: false });
+    this.#become({ condition: 'halted', ...reason });
   }
 
   #post(message: ToReplicaWorker): void {

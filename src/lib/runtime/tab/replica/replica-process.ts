@@ -12,18 +12,15 @@ import {
 import type { Service } from '#protocols/shared/contract/service/service.ts';
 import { storeDigestOf, storePiecesOf } from '#runtime/host/store-pieces.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import { protocolNamed } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { GenericSchema } from 'valibot';
 import { hasLongCommand } from '#runtime/budget/command-limit.ts';
-import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
 import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
 import type { ReplicaInput } from '#runtime/host/environment.ts';
 import { FaultyStorage, type FaultyStorageOptions } from '#runtime/host/faulty-storage.ts';
 import { FreezeInputGate } from '#runtime/host/freeze-input-gate.ts';
 import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
-import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
 import type { Storage } from '#runtime/host/storage.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import {
@@ -37,10 +34,14 @@ import type { LieObserver } from '#runtime/lie/own-lie.ts';
 import { ReadReceipts } from '../flow-control.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import { isChunkLoadFailure } from '#runtime/version/missing-chunks.ts';
-import { loadCoreFactory, type CoreFactory } from './core-factory.ts';
+import {
+  loadCoreFactory,
+  loadEpochProtocol,
+  type CoreFactory,
+  type EpochProtocol,
+} from './core-factory.ts';
 import { readDurableState, SeatDisk } from '../storage/disk.ts';
-import { sybilSignerForEpoch, signerForEpoch, verifierForEpoch } from '../epoch-keys.ts';
-import { persistStatements } from './evidence-store.ts';
+import type { ReplicaSigning } from './replica-signing.ts';
 import { ReplicaRecorder } from './recorder.ts';
 import { Poller } from './poller.ts';
 import { ScreenUpdateScheduler } from './screen-update-scheduler.ts';
@@ -48,7 +49,7 @@ import { TabEnvironment } from './tab-environment.ts';
 import { SwitchableReplica, type AnyReplica } from './switchable-replica.ts';
 import { describeWaitingInput } from './waiting-input.ts';
 import { StoreWatcher } from './store-watcher.ts';
-import { EvidencePool } from './evidence-pool.ts';
+import type { EvidencePool } from './evidence-pool.ts';
 import {
   type FromReplicaWorker,
   type LieReport,
@@ -72,6 +73,7 @@ type Live = Exclude<
 
 /** A running replica that has read its disk. */
 interface Running {
+  readonly protocol: EpochProtocol;
   readonly host: ReplicaHost<unknown, unknown, unknown>;
   readonly gate: FreezeInputGate<unknown>;
   readonly envelopes: EnvelopeCodec<unknown>;
@@ -88,11 +90,12 @@ interface Running {
   readonly createTwin: () => AnyReplica;
 }
 
-/** The parts from which a replica is made. `signer` and `verifier` are `null` in a protocol without signatures. */
+/** The parts from which a replica is made. */
 interface ReplicaParts {
+  readonly protocol: EpochProtocol;
   readonly create: CoreFactory;
-  readonly signer: Signer | null;
-  readonly verifier: Verifier | null;
+  /** `null` in a protocol without signatures. */
+  readonly signing: ReplicaSigning | null;
 }
 
 export interface InspectedReplica {
@@ -146,8 +149,8 @@ export class ReplicaProcess {
   inspect(): InspectedReplica | null {
     if (!this.#boot || !this.#running) return null;
     const { self, epoch } = this.#boot;
-    const { core, service } = this.#running;
-    const summary = summarizeReplica(protocolNamed(epoch.protocol), core.state, service);
+    const { protocol, core, service } = this.#running;
+    const summary = summarizeReplica(protocol, core.state, service);
     const { lastExecutedIndex: executedAt, store } = service;
     return { id: self, cluster: epoch.cluster, summary, executedAt, read: store.read };
   }
@@ -155,8 +158,7 @@ export class ReplicaProcess {
   onMessage(message: ToReplicaWorker): void {
     // A network message (`section`) does not wake the poller here: the step that it causes does, if needed.
     if (message.type !== 'section') this.#poller?.wake();
-    // Report a failed start as an error of the worker, so that the page halts the replica instead of waiting forever.
-    if (message.type === 'boot') void this.#start(message).catch(this.#platform.reportError);
+    if (message.type === 'boot') void this.#start(message).catch((error) => this.#fail(error));
     else if (message.type === 'traceWanted') this.#running?.feed.showNow();
     else if (message.type === 'traceTaken') this.#running?.feed.taken();
     else if (message.type === 'watch') this.#storeWatcher.set(message.prefixes);
@@ -169,36 +171,51 @@ export class ReplicaProcess {
     this.#boot = boot;
     const platform = this.#platform;
     const storage = new SeatDisk(platform, boot.self, boot.epoch.cluster);
-    const loaded = await storage.load();
+    const [loaded, protocol] = await Promise.all([
+      storage.load(),
+      platform.load(() => loadEpochProtocol(boot.epoch)),
+    ]);
     if (!loaded.ok) {
       this.#post({ type: 'halted', why: loaded.error, damaged: loaded.damaged });
       return;
     }
-    const create = await loadCoreFactory(boot, {
-      sandbox: this.#sandbox,
-      load: platform.load,
-      printLine: (line) => this.#print(line),
-      reportFailure: (failure) => this.#stopFor(failure),
-    });
-    const { signed } = protocolNamed(boot.epoch.protocol);
-    const verifier = signed ? verifierForEpoch(boot.epoch, platform) : null;
-    const signer = verifier && (await signerForEpoch({ ...boot, verifier }, platform));
+    const create = await loadCoreFactory(
+      { ...boot, protocol },
+      {
+        sandbox: this.#sandbox,
+        load: platform.load,
+        printLine: (line) => this.#print(line),
+        reportFailure: (failure) => this.#stopFor(failure),
+      },
+    );
+    const signing = protocol.signed ? await this.#loadSigning(boot, protocol) : null;
     await this.#storeWatcher.loaded;
-    if (create) return this.#run(storage, loaded.durable, { create, signer, verifier });
+    if (create) return this.#run(storage, loaded.durable, { protocol, create, signing });
     const why = `This version does not know the bug “${boot.epoch.bug}”.`;
     this.#post({ type: 'halted', why, damaged: false });
   }
 
-  #run(disk: Storage, durable: DurableState, { create, signer, verifier }: ReplicaParts): void {
+  async #loadSigning(boot: Boot, { accountability }: EpochProtocol): Promise<ReplicaSigning> {
+    const { createReplicaSigning } = await this.#platform.load(
+      () => import('./replica-signing.ts'),
+    );
+    const found = (evidence: Evidence) => this.#post({ type: 'evidence', evidence });
+    return createReplicaSigning(boot, this.#platform, accountability, found);
+  }
+
+  /** Reports a failed start, so that the page halts the replica instead of waiting forever. */
+  #fail(error: unknown): void {
+    if (isChunkLoadFailure(String(error))) this.#post({ type: 'codeMissing' });
+    else this.#platform.reportError(error);
+  }
+
+  #run(disk: Storage, durable: DurableState, { protocol, create, signing }: ReplicaParts): void {
     const boot = this.#boot as Boot;
     const { self, epoch, incarnation } = boot;
-    const protocol = protocolNamed(epoch.protocol);
     const { core: honest, service } = create();
     const recorder = new ReplicaRecorder(this.#platform.clock);
     const core = new SwitchableReplica(honest, (behaviours) => recorder.lies(behaviours));
-    const found = (evidence: Evidence) => this.#post({ type: 'evidence', evidence });
-    const pool = verifier && EvidencePool.of({ self, epoch, verifier, found });
-    const listeners = pool && persistStatements(this.#platform, pool, self, epoch);
+    const { signer = null, verifier = null, pool = null, listeners } = signing ?? {};
     const envelopes = new EnvelopeCodec(protocol);
     const storage = this.#withFaults(disk, () => protocol.summarize(core.state));
     const environment = new TabEnvironment<unknown, unknown>({
@@ -228,10 +245,7 @@ export class ReplicaProcess {
       incarnation,
       stallTicks: epoch.timing.electionTicksMin,
       signer,
-      ...(verifier && {
-        sybilSigner: (key) => sybilSignerForEpoch(key, epoch, this.#platform),
-        answer: createKeyJobRunner(verifier, (share) => void pool?.shareRefused(share)),
-      }),
+      ...(signing && { sybilSigner: signing.sybilSigner, answer: signing.answer }),
       onStatement: listeners?.signed ?? null,
       intervalEnds: () => feed.follow(),
       turnEnded: () => inbound.turnEnded(),
@@ -250,7 +264,7 @@ export class ReplicaProcess {
     const requests = requestEnvelopeSchema(protocol.clientMessage);
     const createTwin = (): AnyReplica => create().core;
     const gate = new FreezeInputGate<unknown>((from, arrival) => inbound.receive(from, arrival));
-    const parts = { host, gate, envelopes, requests, environment, storage, feed };
+    const parts = { protocol, host, gate, envelopes, requests, environment, storage, feed };
     this.#begin({ ...parts, pool, core, service, recorder, createTwin }, durable);
   }
 
@@ -303,8 +317,8 @@ export class ReplicaProcess {
   }
 
   #handle(running: Running, message: Live): void {
-    const { host, gate, environment, pool } = running;
-    const { self, epoch } = this.#boot as Boot;
+    const { protocol, host, gate, environment, pool } = running;
+    const { self } = this.#boot as Boot;
     switch (message.type) {
       case 'section':
         this.#receive(running, message.from, message.section);
@@ -354,8 +368,7 @@ export class ReplicaProcess {
       case 'deliver':
         return gate.pass(message.ids);
       case 'expire': {
-        const before =
-          protocolNamed(epoch.protocol).terms.timers[message.timer]?.precedingTimers ?? [];
+        const before = protocol.terms.timers[message.timer]?.precedingTimers ?? [];
         return host.expire([...before, message.timer]);
       }
       default:
@@ -392,11 +405,11 @@ export class ReplicaProcess {
   }
 
   async #behave(
-    { core, host, recorder, createTwin }: Running,
+    { protocol, core, host, recorder, createTwin }: Running,
     behaviours: readonly Behaviour[],
   ): Promise<void> {
     const { self, epoch } = this.#boot as Boot;
-    const { voters, timing, protocol, cluster } = epoch;
+    const { voters, timing, cluster } = epoch;
     const platform = this.#platform;
     const sandbox = this.#sandbox;
     await core.behave(behaviours, async (honest) => {
@@ -435,8 +448,7 @@ export class ReplicaProcess {
     this.#poller?.wake();
   }
 
-  #publishWaiting({ gate: { held }, host }: Running): void {
-    const protocol = protocolNamed((this.#boot as Boot).epoch.protocol);
+  #publishWaiting({ protocol, gate: { held }, host }: Running): void {
     const waiting = held && describeWaitingInput(protocol, held, host.runningTimers);
     const text = JSON.stringify(waiting);
     if (text !== this.#waiting) this.#post({ type: 'waiting', waiting });

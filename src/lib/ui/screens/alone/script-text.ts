@@ -4,12 +4,12 @@ import type { Tone } from '#protocols/shared/contract/display/events.ts';
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import { isAccurateClock } from '#protocols/shared/contract/device-clock.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
-import { protocolNamed, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
+import { protocolNamed, type AnyBuiltInOutline, type ProtocolName } from '#protocols/registry.ts';
 import { timerActionText } from '#ui/panels/controls/by-hand/pending-steps.ts';
 import { markCommandVerbatim } from '#ui/cluster/model/untrusted/mark-verbatim.ts';
 import { describeClockChange, describeDiskChange } from '#ui/cluster/model/seat-text.ts';
 
-export const protocolOfScript = ({ protocol }: Script): AnyProtocol =>
+export const protocolOfScript = ({ protocol }: Script): AnyBuiltInOutline =>
   protocolNamed(protocol as ProtocolName);
 
 /** The name of a machine, or of a client by its number in the network. */

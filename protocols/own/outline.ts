@@ -8,7 +8,7 @@ import {
   number,
 } from '#protocols/shared/contract/display/events.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { Protocol } from '#protocols/shared/contract/protocol.ts';
+import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { crashTerms } from '#protocols/shared/contract/display/terms.ts';
 import { type OwnMessage, ownMessageSchema } from './messages.ts';
@@ -23,11 +23,9 @@ const events = {
 };
 export type OwnNote = NoteOf<typeof events>;
 
-export const ownOutline: Omit<
-  Protocol<OwnMessage, OwnState, OwnNote>,
-  'create' | 'guide' | 'harness'
-> = {
+export const ownOutline: ProtocolOutline<OwnMessage, OwnState, OwnNote> = {
   name: 'own',
+  folder: 'own',
   title: 'Your own Raft',
   tagline: 'Each replica runs its own file',
   whenToChoose: 'For people who have written Raft. It does what they wrote.',

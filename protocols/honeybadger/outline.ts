@@ -13,10 +13,8 @@ import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import { badgerEvents, type BadgerNote } from './events.ts';
 import { accountability } from './evidence.ts';
 import { type BadgerMessage, messageSchema } from './messages.ts';
-import { pauseTimer } from './pauses.ts';
-import { resendTimer } from './retransmission.ts';
 import { noEncryptionSwitch, realCoinsSwitch } from './setting.ts';
-import type { BadgerState } from './state.ts';
+import { type BadgerState, pauseTimer, resendTimer } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
 /** For each message type: its abbreviation in diagrams, and what its sender does. */

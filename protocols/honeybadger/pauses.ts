@@ -4,10 +4,8 @@
  */
 import { retryPeriodOf } from '#protocols/shared/kit/answers.ts';
 import { requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
-import { type Badger, isBatch, proposerOf, type Slot } from './state.ts';
+import { type Badger, isBatch, proposerOf, type Slot, pauseTimer } from './state.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-
-export const pauseTimer = 'pause';
 
 /**
  * Updates the rate limit on empty slots after `slot` has executed. A proposer whose command executed is no longer

@@ -45,13 +45,12 @@ import {
   proposalIdOfLabel,
   propose,
 } from './ordering.ts';
-import { onPauseTimeout, pauseTimer } from './pauses.ts';
+import { onPauseTimeout } from './pauses.ts';
 import {
   askIfBehind,
   onResendTimeout,
   onStatus,
   raisePeerSlot,
-  resendTimer,
   sendStatus,
   updateResendTimer,
 } from './retransmission.ts';
@@ -66,6 +65,8 @@ import {
   type BadgerState,
   type Decision,
   type Proposal,
+  pauseTimer,
+  resendTimer,
 } from './state.ts';
 
 /** Creates a replica. Planted bugs and tests pass other `rules`, to show what breaks without one. */

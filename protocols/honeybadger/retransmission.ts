@@ -25,9 +25,8 @@ import {
   ensureSlot,
   type Badger,
   type BadgerState,
+  resendTimer,
 } from './state.ts';
-
-export const resendTimer = 'repeat';
 
 /** Caps the exponential backoff of the retransmission timer while there is no progress. */
 const timerDoublingsMax = 3;

@@ -199,3 +199,7 @@ export function note({ effects }: Badger, content: BadgerNote): void {
 export function send({ effects }: Badger, to: readonly ReplicaId[], message: BadgerMessage): void {
   effects.push({ type: 'send', to, message });
 }
+
+export const pauseTimer = 'pause';
+
+export const resendTimer = 'repeat';

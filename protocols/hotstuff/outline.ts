@@ -14,8 +14,7 @@ import { hotStuffEvents, type HotStuffNote } from './events.ts';
 import { accountabilityOf } from './evidence.ts';
 import { type CommitRule, threePhaseRule, threeChainRule, twoChainRule } from './certificates.ts';
 import { type HotStuffMessage, messageSchema } from './messages.ts';
-import { timers, leadersInARow, outageWaitTicks, turnsPerWrite } from './pacemaker.ts';
-import type { HotStuffState } from './state.ts';
+import { type HotStuffState, timers } from './state.ts';
 import {
   chainedMessageCounts,
   detailSchema,
@@ -24,6 +23,7 @@ import {
   summarizeMessage,
 } from './summary.ts';
 import { certificateFormOf, switches } from './setting.ts';
+import { turnsPerWrite, leadersInARow, outageWaitTicks } from './turns.ts';
 
 const proposalAbbreviation = {
   messageType: 'PROPOSAL',

@@ -1,19 +1,14 @@
 /** The pacemaker: timers and view synchronisation. */
-import { rateLimitTimer, mayAnswer } from '#protocols/shared/kit/answers.ts';
+import { mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { sendingAllowance } from '#protocols/shared/kit/requests/signed-requests.ts';
-import { probeTimer } from '#protocols/shared/kit/probes.ts';
-import type { Outage } from '#protocols/shared/contract/display/outage.ts';
-import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
-import { type CommitRule, voteToBeSigned } from './certificates.ts';
+import { voteToBeSigned } from './certificates.ts';
 import { learnSyncInfo, learnTimeouts, onVote, sendVote } from './ordering.ts';
 import { resendRequests, hasPendingRequests } from './clients.ts';
 import { safetyWrite } from './durable.ts';
 import type { HotStuffMessage, SyncInfo, Timeout } from './messages.ts';
-import { leaderRotationOf } from './setting.ts';
 import {
   currentLeader,
   lastEndedView,
@@ -23,22 +18,10 @@ import {
   otherVoters,
   send,
   syncInfoOf,
+  timers,
 } from './state.ts';
 
 // The timers of a replica.
-
-export const timers = {
-  /** Runs while something is to be committed. When it expires, the view is given up (C21). */
-  view: 'view',
-  /** Runs while a block is missing. When it expires, the next replica is asked (C13, K23). */
-  fetch: fetchTimer,
-  /** When it expires, the replica checks whether the response to its fetch was lost (K24). */
-  probe: probeTimer,
-  /** Runs while the chain is idle. When it expires, the replica polls peers that may have missed commits. */
-  laggards: 'laggards',
-  /** Ends the period of the rate limit on responses to peers (K11). */
-  answers: rateLimitTimer,
-} as const;
 
 /** Called after every step. The timer runs while there is something to do, and starts again in each view (C25). */
 export function updateViewTimer(hotStuff: HotStuff): void {
@@ -75,51 +58,6 @@ function isLeaderSilent(state: HotStuffState): boolean {
   if (highQC.view !== view - 1 || highQC.phase !== 'generic') return false;
   const leader = currentLeader(state);
   return leader !== null && (timeouts.get(leader)?.body.view ?? 0) < view - 1;
-}
-
-/**
- * The worst-case time that a command loses to timeouts during an outage. The view of an absent leader times out. In the
- * chained variants the view before it does too, since that leader should count its votes (C27). There is no backoff
- * meanwhile (C25). With leaders by reputation, this holds until the absent ones are skipped.
- */
-export function outageWaitTicks(
-  { voters, failedVoters, timing, switches }: Outage,
-  chain: CommitRule,
-): Ticks {
-  const rotation = leaderRotationOf(switches);
-  const viewsLed = rotation.type === 'round-robin' ? rotation.views : 1;
-  const isLeaderAbsent = voters.flatMap((id) =>
-    Array<boolean>(viewsLed).fill(failedVoters.has(id)),
-  );
-  const countTimeoutsFrom = (first: number): number => {
-    let timeouts = 0;
-    let certifiedInARow = 0;
-    const end = first + 2 * isLeaderAbsent.length;
-    for (let view = first; view < end && certifiedInARow < chain.chainLength; view++) {
-      const isAbsent = isLeaderAbsent[view % isLeaderAbsent.length];
-      const isUncounted =
-        chain.chainLength > 1 && isLeaderAbsent[(view + 1) % isLeaderAbsent.length];
-      if (isAbsent || isUncounted) timeouts++;
-      certifiedInARow = isAbsent ? 0 : certifiedInARow + 1;
-    }
-    return timeouts;
-  };
-  return (
-    Math.max(...isLeaderAbsent.map((_, view) => countTimeoutsFrom(view))) * timing.electionTicksMax
-  );
-}
-
-/** A commit needs consecutive certified views (C6). Unless each leader has only one view, any quorum gives these. */
-export function leadersInARow(switches: readonly string[], chain: CommitRule): number {
-  const rotation = leaderRotationOf(switches);
-  return rotation.type === 'round-robin' && rotation.views === 1 ? chain.chainLength : 1;
-}
-
-/** A write needs a chain of certified blocks, and one more block that shows the last certificate (C19). */
-export function turnsPerWrite(switches: readonly string[], chain: CommitRule): number | null {
-  const rotation = leaderRotationOf(switches);
-  if (rotation.type !== 'round-robin' || rotation.views > 1) return null;
-  return chain.chainLength > 1 ? chain.chainLength + 1 : 1;
 }
 
 function hasPendingWork(hotStuff: HotStuff): boolean {

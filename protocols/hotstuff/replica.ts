@@ -46,11 +46,17 @@ import {
   processTimeouts,
   updateLaggardTimer,
   updateViewTimer,
-  timers,
 } from './pacemaker.ts';
 import { certificateFormOf, type HotStuffOptions, leaderRotationOf, settingOf } from './setting.ts';
 import type { Rules } from './rules.ts';
-import { lastEndedView, type HotStuff, type HotStuffState, initialState, note } from './state.ts';
+import {
+  lastEndedView,
+  type HotStuff,
+  type HotStuffState,
+  initialState,
+  note,
+  timers,
+} from './state.ts';
 
 type ReceiveEvent = Extract<Event<HotStuffMessage>, { type: 'receive' }>;
 

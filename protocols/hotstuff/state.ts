@@ -1,12 +1,13 @@
 /** The state of one HotStuff replica: its blocks, its votes, and the requests that wait. */
 import { type GrownTimers, noGrownTimers } from '#protocols/shared/kit/grown-timers.ts';
-import type { AnswerCounts } from '#protocols/shared/kit/answers.ts';
+import { type AnswerCounts, rateLimitTimer } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Downloads } from '#protocols/shared/kit/downloads.ts';
 import {
   peerAfter,
   initialRotation,
   type PeerRotation,
+  fetchTimer,
 } from '#protocols/shared/kit/peer-rotation.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
@@ -27,6 +28,7 @@ import type {
   Vote,
 } from './messages.ts';
 import { endsView, leaderOf, type LockedBlock, type Rules } from './rules.ts';
+import { probeTimer } from '#protocols/shared/kit/probes.ts';
 
 /** A proposal of the current view whose parent is not here yet (C12). */
 interface SuspendedProposal {
@@ -296,3 +298,16 @@ export function send(hotStuff: HotStuff, to: readonly ReplicaId[], message: HotS
 export function note(hotStuff: HotStuff, content: HotStuffNote): void {
   hotStuff.effects.push({ type: 'note', note: content });
 }
+
+export const timers = {
+  /** Runs while something is to be committed. When it expires, the view is given up (C21). */
+  view: 'view',
+  /** Runs while a block is missing. When it expires, the next replica is asked (C13, K23). */
+  fetch: fetchTimer,
+  /** When it expires, the replica checks whether the response to its fetch was lost (K24). */
+  probe: probeTimer,
+  /** Runs while the chain is idle. When it expires, the replica polls peers that may have missed commits. */
+  laggards: 'laggards',
+  /** Ends the period of the rate limit on responses to peers (K11). */
+  answers: rateLimitTimer,
+} as const;

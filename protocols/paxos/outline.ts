@@ -13,7 +13,6 @@ import {
   type Terms,
 } from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
-import { quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
 import { logReadModes } from '#protocols/shared/log/messages.ts';
 import { paxosEvents, type PaxosNote } from './events.ts';
 import { codec, messageSchema, type PaxosMessage } from './messages.ts';
@@ -27,6 +26,7 @@ import {
   summarize,
   summarizeMessage,
 } from './summary.ts';
+import { quotaPeriodTimer } from '#protocols/shared/log/state.ts';
 
 export type PaxosOutline = BuiltInOutline<PaxosMessage, PaxosState, PaxosNote>;
 

@@ -9,7 +9,7 @@ import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Event, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
 import { advanceClientRequests } from '#protocols/shared/log/clients.ts';
 import { onQueries } from '#protocols/shared/log/reads.ts';
-import { endQuotaPeriod, quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
+import { endQuotaPeriod } from '#protocols/shared/log/transfers.ts';
 import { compactDecisions, onDecided, onFetch, onSnapshot } from './catching-up.ts';
 import { acceptRequests, onHelp } from './clients.ts';
 import type { PaxosNote } from './events.ts';
@@ -30,6 +30,7 @@ import {
   type Paxos,
   type PaxosState,
 } from './state.ts';
+import { quotaPeriodTimer } from '#protocols/shared/log/state.ts';
 
 const followerRole = { name: 'follower' };
 

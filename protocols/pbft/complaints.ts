@@ -6,9 +6,9 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { type Signed, toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Complaint } from './messages.ts';
 import { sendToAll } from './ordering.ts';
-import { setViewTimer, timers } from './pacemaker.ts';
+import { setViewTimer } from './pacemaker.ts';
 import { primaryOf } from './setting.ts';
-import type { OverdueWait, Pbft } from './state.ts';
+import { type OverdueWait, type Pbft, timers } from './state.ts';
 
 /** Sends a complaint and restarts the timer. Each further timeout resends it, because it may be lost (P24). */
 export function complain(pbft: Pbft, wait: OverdueWait): void {

@@ -18,9 +18,8 @@ import { codec } from './codec.ts';
 import { pbftEvents, type PbftNote } from './events.ts';
 import { pbftAccountability } from './evidence.ts';
 import { messageSchema, type PbftMessage } from './messages.ts';
-import { timers, failoverTicks } from './pacemaker.ts';
-import { readModesOf, repliesNeeded, switches } from './setting.ts';
-import type { PbftState } from './state.ts';
+import { readModesOf, repliesNeeded, switches, failoverTicks } from './setting.ts';
+import { type PbftState, timers } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
 /** The abbreviations of messages in diagrams. All but COMPLAINT are in the paper. */

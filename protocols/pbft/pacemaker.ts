@@ -1,12 +1,8 @@
-/** Every timer of a replica, and how long it runs. */
+/** How long each timer of a replica runs. */
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { QuotaId } from '#protocols/shared/contract/service/rights.ts';
-import { countAbsentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
-import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
-import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
-import { probeTimer } from '#protocols/shared/kit/probes.ts';
 import { sendingAllowance } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { type Batch, requestKey } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { awaitsCheckpoint } from '#protocols/shared/slots/checkpoints.ts';
@@ -18,30 +14,10 @@ import {
   type PbftState,
   viewChangeSenders,
   slotsInOrder,
+  timers,
 } from './state.ts';
 import { committedOutcome } from '#protocols/shared/slots/state.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-
-export const timers = {
-  /** A backup waits for one request to be executed (P14). */
-  request: 'request',
-  /** Ends the wait for a request early, if the primary has sent nothing at all (P29). */
-  silence: 'silence',
-  /** Counts the timeouts for which members wait without a turn, while the primary serves others (P30). */
-  turn: 'turn',
-  /** Waits for the NEW-VIEW, once a quorum has asked for that view (P19). */
-  newView: 'new view',
-  /** When it expires, a VIEW-CHANGE that only the next primary has goes to all (P28). */
-  viewChange: 'view change',
-  /** Runs while work is outstanding. If there is no progress until it expires, this replica sends STATUS. */
-  status: 'status',
-  /** When it expires, a lagging replica fetches from the next peer (K23). */
-  fetch: fetchTimer,
-  /** When it expires, the replica checks whether the response to its fetch was lost (K24). */
-  probe: probeTimer,
-  /** Ends the period of the rate limit on responses to peers (K11). */
-  answers: rateLimitTimer,
-} as const;
 
 /** How often the status timer doubles at most while there is no progress. */
 const statusDoublingsMax = 3;
@@ -58,14 +34,6 @@ export function setViewTimer(pbft: Pbft, timer: string): void {
     ticksMin: electionTicksMin * factor + allowance,
     ticksMax: electionTicksMax * factor + allowance,
   });
-}
-
-/**
- * The delay that an outage causes: one timeout per failed primary in a row. At most f fail, so there is no backoff
- * (P19).
- */
-export function failoverTicks(outage: Outage): Ticks {
-  return countAbsentInARow(outage, outage.leader) * outage.timing.electionTicksMax;
 }
 
 /** Starts the wait for the NEW-VIEW, unless it runs already (§4.5.2; P19). */

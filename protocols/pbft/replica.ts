@@ -37,6 +37,7 @@ import {
   type Slot,
   ensureSlot,
   slotsInOrder,
+  timers,
 } from './state.ts';
 import { onRequest, resendToPrimary } from './clients.ts';
 import { sendComplaint, withdrawComplaintIfServed } from './complaints.ts';
@@ -67,7 +68,6 @@ import {
   highestPeerSlots,
   updateRequestTimer,
   updateStatusTimer,
-  timers,
 } from './pacemaker.ts';
 import {
   fetchMissingBatches,

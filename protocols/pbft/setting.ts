@@ -5,6 +5,8 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import { type SlotSetting, statementBytesMax } from '#protocols/shared/slots/setting.ts';
+import { countAbsentInARow, type Outage } from '#protocols/shared/contract/display/outage.ts';
+import { type Ticks } from '#protocols/shared/contract/replica.ts';
 
 // Optimisations that an epoch may turn on (Castro and Liskov, OSDI '99, §5.1). They change what a client waits for.
 const tentative: Switch = {
@@ -105,4 +107,12 @@ export const isLarge = ({ voters }: Setting): boolean => voters.length >= largeC
 /** v mod n (§4): the primary of a view. */
 export function primaryOf(view: number, { voters }: Pick<Setting, 'voters'>): ReplicaId {
   return voters[view % voters.length] as ReplicaId;
+}
+
+/**
+ * The delay that an outage causes: one timeout per failed primary in a row. At most f fail, so there is no backoff
+ * (P19).
+ */
+export function failoverTicks(outage: Outage): Ticks {
+  return countAbsentInARow(outage, outage.leader) * outage.timing.electionTicksMax;
 }

@@ -30,6 +30,9 @@ import {
 } from './messages.ts';
 import type { Rules } from './rules.ts';
 import { type Setting, primaryOf } from './setting.ts';
+import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
+import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
+import { probeTimer } from '#protocols/shared/kit/probes.ts';
 
 /** A batch that is committed, with the commits that prove it. */
 interface Decision {
@@ -260,3 +263,24 @@ export function viewChangeSenders({ setting, viewChanges, view }: PbftState): nu
     viewChanges.get(id)?.body.view === view ? seat : [],
   );
 }
+
+export const timers = {
+  /** A backup waits for one request to be executed (P14). */
+  request: 'request',
+  /** Ends the wait for a request early, if the primary has sent nothing at all (P29). */
+  silence: 'silence',
+  /** Counts the timeouts for which members wait without a turn, while the primary serves others (P30). */
+  turn: 'turn',
+  /** Waits for the NEW-VIEW, once a quorum has asked for that view (P19). */
+  newView: 'new view',
+  /** When it expires, a VIEW-CHANGE that only the next primary has goes to all (P28). */
+  viewChange: 'view change',
+  /** Runs while work is outstanding. If there is no progress until it expires, this replica sends STATUS. */
+  status: 'status',
+  /** When it expires, a lagging replica fetches from the next peer (K23). */
+  fetch: fetchTimer,
+  /** When it expires, the replica checks whether the response to its fetch was lost (K24). */
+  probe: probeTimer,
+  /** Ends the period of the rate limit on responses to peers (K11). */
+  answers: rateLimitTimer,
+} as const;

@@ -27,6 +27,7 @@ import {
   slotsInOrder,
   type Pbft,
   type PbftState,
+  timers,
 } from './state.ts';
 import { committedOutcome, otherVoters } from '#protocols/shared/slots/state.ts';
 import {
@@ -36,7 +37,6 @@ import {
   cancelTurnTimer,
   countTimeoutWithoutTurn,
   shortTimeoutOf,
-  timers,
 } from './pacemaker.ts';
 import { isLarge, primaryOf } from './setting.ts';
 

@@ -16,12 +16,17 @@ import { weakQuorumOf } from '#protocols/shared/slots/setting.ts';
 import { otherVoters } from '#protocols/shared/slots/state.ts';
 import { catchUp, peerIfLagging, transferProgressKey } from '#protocols/shared/slots/transfer.ts';
 import type { RoundStatement, Status } from './messages.ts';
-import { hasHeightBegun, roundSteps, waitingRequests } from './rounds.ts';
-import { type Height, send, stepOf, type Tendermint, type TendermintState } from './state.ts';
+import { hasHeightBegun, waitingRequests } from './rounds.ts';
+import {
+  type Height,
+  send,
+  stepOf,
+  type Tendermint,
+  type TendermintState,
+  statusTimer,
+  roundSteps,
+} from './state.ts';
 import { missingBatches } from './votes.ts';
-
-/** If there is no progress until this timer expires, the replica sends STATUS. */
-export const statusTimer = 'status';
 
 /** How often the status timer doubles at most while there is no progress. */
 const timerDoublingsMax = 2;

@@ -8,13 +8,11 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { byzantineTerms, type Terms } from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { rateLimitTimer } from '#protocols/shared/kit/answers.ts';
-import { statusTimer } from './catching-up.ts';
 import { tendermintEvents, type TendermintNote } from './events.ts';
 import { tendermintAccountability } from './evidence.ts';
 import { messageSchema, type TendermintMessage } from './messages.ts';
-import { roundSteps } from './rounds.ts';
 import { timeoutOf } from './rules.ts';
-import type { TendermintState } from './state.ts';
+import { type TendermintState, statusTimer, roundSteps } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
 
 const terms: Terms = {

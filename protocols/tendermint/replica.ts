@@ -28,7 +28,6 @@ import {
   onStatus,
   onStatusTimeout,
   sendStatus,
-  statusTimer,
   updateStatusTimer,
 } from './catching-up.ts';
 import { recover, slotKeyPrefixes } from './durable.ts';
@@ -42,11 +41,18 @@ import {
   onDecision,
   onRelay,
   onStepTimeout,
-  roundSteps,
   signAndBroadcast,
 } from './rounds.ts';
 import * as honestRules from './rules.ts';
-import { initialState, note, settingOf, type Tendermint, type TendermintState } from './state.ts';
+import {
+  initialState,
+  note,
+  settingOf,
+  type Tendermint,
+  type TendermintState,
+  statusTimer,
+  roundSteps,
+} from './state.ts';
 import { onBatch, onProof, onProposal, onVote } from './votes.ts';
 
 /** Creates a replica. Planted bugs and tests pass other `rules`, to show what breaks without one. */

@@ -31,10 +31,9 @@ import {
   type Step,
   stepOf,
   type Tendermint,
+  roundSteps,
 } from './state.ts';
 import { onProof, onVote, oneStatementPerSigner } from './votes.ts';
-
-export const roundSteps: readonly Step[] = ['propose', 'prevote', 'precommit'];
 
 /**
  * Applies each "upon" rule of Algorithm 1 whose condition holds now. Called after every event. It goes round the loop

@@ -210,3 +210,8 @@ export function send(
 ): void {
   effects.push({ type: 'send', to, message });
 }
+
+/** If there is no progress until this timer expires, the replica sends STATUS. */
+export const statusTimer = 'status';
+
+export const roundSteps: readonly Step[] = ['propose', 'prevote', 'precommit'];

@@ -11,11 +11,11 @@ import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { crashTerms, type Terms, viewTerms } from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
-import { quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
 import { requestProgressOf, vrEvents, type VrNote } from './events.ts';
 import { codec, messageSchema, type VrMessage } from './messages.ts';
 import { memoryOnlySwitch, timers, type VrState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
+import { quotaPeriodTimer } from '#protocols/shared/log/state.ts';
 
 /** A lease would need a promise not to change views for a while, which VR does not have. */
 const readModes = ['index', 'local'] as const;

@@ -14,7 +14,7 @@ import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { compactIfDue } from '#protocols/shared/log/catching-up.ts';
 import { onProxyMessage, onRequest, advanceClientRequests } from '#protocols/shared/log/clients.ts';
 import { loadLog, stopReasonIn } from '#protocols/shared/log/durable.ts';
-import { endQuotaPeriod, quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
+import { endQuotaPeriod } from '#protocols/shared/log/transfers.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';
 import type { VrNote } from './events.ts';
 import type { VrMessage } from './messages.ts';
@@ -57,6 +57,7 @@ import {
   onStartViewChange,
   resendViewChange,
 } from './view-change.ts';
+import { quotaPeriodTimer } from '#protocols/shared/log/state.ts';
 
 /** Creates a replica. Tests and planted bugs pass other `rules`, to show what breaks without one. */
 export function createReplica(

@@ -22,6 +22,7 @@ import {
   type Vote,
   type Zab,
   type ZabState,
+  supportersOf,
 } from './state.ts';
 
 /** Starts a new election round, in which the replica first votes for itself (ZB8). */
@@ -156,11 +157,6 @@ export function onInvitation(zab: Zab, from: ReplicaId, message: Message<'Invita
 function confirmMajority(zab: Zab, looking: LookingRole): void {
   if (!hasMajority(zab, looking)) armTimer(zab, 'quiet');
   looking.isMajorityConfirmed = true;
-}
-
-/** The replicas that vote as this one does. */
-export function supportersOf({ vote }: ZabState, { votes }: LookingRole): ReplicaId[] {
-  return [...votes.keys()].filter((id) => votes.get(id) === vote.candidate);
 }
 
 /** Whether this replica's candidate has a majority, as shown by votes or by an invitation. */

@@ -9,11 +9,11 @@ import type { BuiltInOutline } from '#protocols/shared/contract/protocol.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { crashTerms, type Terms } from '#protocols/shared/contract/display/terms.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
-import { quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
 import { zabEvents, type ZabNote } from './events.ts';
 import { codec, messageSchema, type ZabMessage } from './messages.ts';
 import type { ZabState } from './state.ts';
 import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
+import { quotaPeriodTimer } from '#protocols/shared/log/state.ts';
 
 const readModes = ['index', 'local'] as const;
 

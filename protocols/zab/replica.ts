@@ -8,7 +8,7 @@ import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { compactIfDue } from '#protocols/shared/log/catching-up.ts';
 import { onProxyMessage, onRequest, advanceClientRequests } from '#protocols/shared/log/clients.ts';
 import { loadLog } from '#protocols/shared/log/durable.ts';
-import { endQuotaPeriod, quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
+import { endQuotaPeriod } from '#protocols/shared/log/transfers.ts';
 import {
   hasMajority,
   onInvitation,
@@ -46,6 +46,7 @@ import {
   type Zab,
   type ZabState,
 } from './state.ts';
+import { quotaPeriodTimer } from '#protocols/shared/log/state.ts';
 
 /** Creates a replica. Tests and planted bugs pass other `rules`, to show what breaks without one. */
 export function createReplica(

@@ -202,3 +202,8 @@ export function commitUpTo(zab: Zab, index: number): void {
   state.commitIndex = commitIndex;
   applyCommitted(zab);
 }
+
+/** The replicas that vote as this one does. */
+export function supportersOf({ vote }: ZabState, { votes }: LookingRole): ReplicaId[] {
+  return [...votes.keys()].filter((id) => votes.get(id) === vote.candidate);
+}

@@ -6,9 +6,8 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ProxyMessage } from '#protocols/shared/log/messages.ts';
 import { summarizeProxyMessage, summarizeLog } from '#protocols/shared/log/summary.ts';
-import { supportersOf } from './election.ts';
 import type { ZabMessage } from './messages.ts';
-import { phases, type ZabState } from './state.ts';
+import { phases, type ZabState, supportersOf } from './state.ts';
 
 export { phases };
 export const detailSchema = v.strictObject({ phase: v.picklist(phases), label: integerSchema });

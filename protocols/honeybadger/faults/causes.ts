@@ -3,8 +3,7 @@ import type { CauseRules } from '#protocols/shared/checking/causes.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { checkpointRankIn } from '#protocols/shared/slots/faults.ts';
 import type { BadgerMessage } from '../messages.ts';
-import { resendTimer } from '../retransmission.ts';
-import type { BadgerState } from '../state.ts';
+import { type BadgerState, resendTimer } from '../state.ts';
 
 export const causes: CauseRules<BadgerMessage, BadgerState> = {
   ranksIn: checkpointRankIn,

@@ -7,10 +7,9 @@ import { voteBodies, signersOf, genesisDigest } from '../certificates.ts';
 import type { HotStuffNote } from '../events.ts';
 import { committedBy as committedByTwo } from '../jolteon.ts';
 import type { Certificate, HotStuffMessage, TimeoutCertificate } from '../messages.ts';
-import { timers } from '../pacemaker.ts';
 import { createReplica } from '../replica.ts';
 import type { Rules, SharedRules } from '../rules.ts';
-import type { HotStuffEffect, HotStuffState } from '../state.ts';
+import { type HotStuffEffect, type HotStuffState, timers } from '../state.ts';
 import { checkpointOptions, quorumOf } from '../setting.ts';
 import {
   nextLeaderCrashed,

@@ -3,8 +3,8 @@ import type { CauseRules } from '#protocols/shared/checking/causes.ts';
 import type { SafetyRecord } from '../durable.ts';
 import type { HotStuffNote } from '../events.ts';
 import type { Block, HotStuffMessage, Proposal } from '../messages.ts';
-import { laggingPeers, timers } from '../pacemaker.ts';
-import { type HotStuffState, lastEndedView } from '../state.ts';
+import { laggingPeers } from '../pacemaker.ts';
+import { type HotStuffState, lastEndedView, timers } from '../state.ts';
 
 export const causes: CauseRules<HotStuffMessage, HotStuffState, HotStuffNote> = {
   ranksIn(records) {

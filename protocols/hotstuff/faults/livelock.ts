@@ -14,9 +14,8 @@ import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { HotStuffNote } from '../events.ts';
 import type { Certificate, HotStuffMessage } from '../messages.ts';
-import { timers } from '../pacemaker.ts';
 import { leaderOf } from '../rules.ts';
-import type { HotStuffState } from '../state.ts';
+import { type HotStuffState, timers } from '../state.ts';
 import { ancestorAt, type Node } from '../certificates.ts';
 
 type ReplicaFactory = TestHarness<HotStuffMessage, HotStuffState, HotStuffNote>['create'];

@@ -7,8 +7,8 @@ import {
   type ScriptAction,
   type ScriptStep,
 } from '#protocols/shared/checking/schedule.ts';
-import { timers } from '../pacemaker.ts';
 import { hotStuffLie } from './lie-ids.ts';
+import { timers } from '../state.ts';
 
 const putColour = (at: number, value: string): ScriptStep => ({
   type: 'request',

@@ -4,10 +4,10 @@ import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { checkpointRankIn } from '#protocols/shared/slots/faults.ts';
 import type { PbftNote } from '../events.ts';
 import type { PbftMessage, PreparedCertificate } from '../messages.ts';
-import { isWaitingForPeers, timers } from '../pacemaker.ts';
+import { isWaitingForPeers } from '../pacemaker.ts';
 import { mustAwaitNewView } from '../rules.ts';
 import { primaryOf } from '../setting.ts';
-import type { PbftState } from '../state.ts';
+import { type PbftState, timers } from '../state.ts';
 
 interface OfView {
   readonly view: number;

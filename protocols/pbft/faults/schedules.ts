@@ -7,8 +7,8 @@ import {
   type ScriptStep,
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
-import { timers } from '../pacemaker.ts';
 import { pbftLie } from './lie-ids.ts';
+import { timers } from '../state.ts';
 
 const fourNodeWorld: ScriptWorld = { ...quietWorld, nodes: 4, clients: 4 };
 

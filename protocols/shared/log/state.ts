@@ -191,3 +191,6 @@ export function armTimer(
  * sends its next command within this time, which saves a message. Otherwise followers learn of the commit later.
  */
 export const commitNoticeTicks = 2;
+
+/** The timer that ends a period of the quota. A script's step `ring` can name it. */
+export const quotaPeriodTimer = 'loans';

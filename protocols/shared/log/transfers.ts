@@ -14,7 +14,7 @@ import {
   initialSendQuota,
   type LogSpan,
 } from './quota.ts';
-import { armTimer, type LogCore, type LogState, type Snapshot } from './state.ts';
+import { armTimer, type LogCore, type LogState, type Snapshot, quotaPeriodTimer } from './state.ts';
 
 /** The part that a replica needs next. */
 export interface PartRequest {
@@ -55,9 +55,6 @@ export type Receivers = Map<ReplicaId, ReceiverRecord>;
 export interface TransferSource extends LogCore {
   readonly state: LogState & { readonly receivers: Receivers };
 }
-
-/** The timer that ends a period of the quota. A script's step `ring` can name it. */
-export const quotaPeriodTimer = 'loans';
 
 /** A transfer is dropped after this many periods without a request. An active requester asks in every period. */
 export const idlePeriodsMax = 4;

@@ -2,10 +2,8 @@
 import type { CauseRules } from '#protocols/shared/checking/causes.ts';
 import { fetchTimer } from '#protocols/shared/kit/peer-rotation.ts';
 import { checkpointRankIn } from '#protocols/shared/slots/faults.ts';
-import { statusTimer } from '../catching-up.ts';
 import type { TendermintMessage } from '../messages.ts';
-import { roundSteps } from '../rounds.ts';
-import type { TendermintState, VotingState } from '../state.ts';
+import { type TendermintState, type VotingState, statusTimer, roundSteps } from '../state.ts';
 
 export const causes: CauseRules<TendermintMessage, TendermintState> = {
   ranksIn(records) {

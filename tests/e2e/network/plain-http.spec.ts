@@ -2,10 +2,11 @@
 import type { Page } from '@playwright/test';
 import { lightLaunchOptions } from '../../setup/chromium.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
+import { blockRequests } from '../helpers/block-requests.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { startRoom, waitCommitted, writeKey } from '../helpers/room.ts';
-import { listWorkerFiles } from '../helpers/worker-files.ts';
+import { listWorkerFiles, readMemberFiles } from '../helpers/worker-files.ts';
 
 const args = [...(lightLaunchOptions.args ?? []), '--host-resolver-rules=MAP synod.test 127.0.0.1'];
 test.use({
@@ -63,10 +64,39 @@ test('over plain http, the workers sign and verify with libsodium, and the page 
   await expect(page.evaluate(compileEmptyModule)).rejects.toThrow(/Content Security/i);
 });
 
-test('the lobby downloads libsodium', async ({ page }) => {
-  const download = page.waitForResponse(sodiumFile);
+test('Raft commits without any other protocol and without libsodium, and the rest follows', async ({
+  page,
+  context,
+}) => {
+  const { raft, pbft, hotstuff, workers, all } = readMemberFiles();
+  const unneeded = [...pbft, ...hotstuff].filter(
+    (path) => !raft.includes(path) && !workers.includes(path),
+  );
+  const release = await blockRequests(page, (url) => unneeded.includes(url.pathname.slice(1)));
+  const arrived = new Set<string>();
+  context.on('requestfinished', (request) => arrived.add(new URL(request.url()).pathname.slice(1)));
+  await startWithBots(page, 3, { protocol: 'raft' });
+  await commit(page, 'little');
+  expect(unneeded.some((path) => sodiumFile.test(path))).toBe(true);
+  release();
+  await expect
+    .poll(() => all.filter((path) => !arrived.has(path)), { timeout: 45_000 })
+    .toEqual([]);
+});
+
+test('a replica whose protocol does not load says so, and starts when it does', async ({
+  page,
+  consoleErrors,
+}) => {
+  consoleErrors.expect(/net::ERR_FAILED/);
+  const core = `**/${present(readMemberFiles().raft[0])}`;
+  await page.route(core, (route) => route.abort());
   await startRoom(page, 'Ana');
-  expect((await download).ok()).toBe(true);
+  await page.evaluate(() => globalThis.synod.screen?.facilitatorActions.start());
+  await expect(page.getByText('The code of this replica did not load.').first()).toBeVisible();
+  await page.unroute(core);
+  await expect(page.getByText('The code of this replica did not load.')).toHaveCount(0);
+  await commit(page, 'again');
 });
 
 test('a cluster works while libsodium does not arrive', async ({ page, context }) => {

@@ -3,7 +3,7 @@ import { expect, test } from '../helpers/fixtures.ts';
 import { expectServerConnected } from '../helpers/health.ts';
 import { loadFresh } from '../helpers/navigation.ts';
 import { enterCode, startEpoch, startRoom, waitCommitted, writeKey } from '../helpers/room.ts';
-import { startFilesOf } from '../helpers/worker-files.ts';
+import { readMemberFiles } from '../helpers/worker-files.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
 
 test('a room shows that its server is gone and that it is back, and then its code works again', async ({
@@ -33,10 +33,9 @@ test('the cluster starts although the server has gone while the room was in its 
   consoleErrors,
 }) => {
   consoleErrors.expect(/WebSocket connection to .* failed|net::ERR_/);
-  const prefetched = [...startFilesOf('replica'), ...startFilesOf('client')].map((file) =>
-    page.waitForEvent('requestfinished', (request) =>
-      request.url().endsWith(file.slice('build'.length)),
-    ),
+  const { workers, raft } = readMemberFiles();
+  const prefetched = [...workers, ...raft].map((file) =>
+    page.waitForEvent('requestfinished', (request) => request.url().endsWith(file)),
   );
   await startRoom(page, 'Ana', server.url);
   await Promise.all(prefetched);

@@ -11,7 +11,7 @@ import { expect, test } from '../helpers/fixtures.ts';
 import { listWorkerFiles, startFilesOf, staticImportsOf } from '../helpers/worker-files.ts';
 
 const firstScreenBytesMax = 100_000;
-const workersBytesMax = 238_000;
+const workersBytesMax = 94_000;
 const sodiumBytesMax = 149_000;
 const inCi = { tag: '@ci' };
 
@@ -46,7 +46,7 @@ for (const [screen, url, allBytesMax] of [
 }
 
 test(
-  'the workers of replica and client stay within their budget, because only one has the protocols',
+  'the workers of replica and client stay within their budget, because they start without protocols',
   inCi,
   async () => {
     const bytes = await releaseBytesOf([...startFilesOf('replica'), ...startFilesOf('client')]);

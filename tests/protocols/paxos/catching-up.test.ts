@@ -3,7 +3,6 @@ import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import { quotaPeriodTimer } from '#protocols/shared/log/transfers.ts';
 import { noop, type Value } from '#protocols/paxos/messages.ts';
 import { fastPaxos, paxos } from '#protocols/paxos/protocol.ts';
 import { timers } from '#protocols/paxos/state.ts';
@@ -22,6 +21,7 @@ import {
   X,
   Y,
 } from './test-bench.ts';
+import { quotaPeriodTimer } from '#protocols/shared/log/state.ts';
 
 const fetch = (slot: number, of = 0, offset = 0, size = anySize) =>
   ({ type: 'Fetch', slot, of, offset, size }) as const;

@@ -1,14 +1,17 @@
-/** Guests of a hall download the code of members in the background. */
+/** A tab downloads the code that its room needs first, and the rest in the background. */
 import { expect, test } from 'vitest';
 import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
+import { codeMissingText } from '#runtime/tab/replica/replica-machine.ts';
+import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { venues } from '../world/venue.ts';
+import { requestEpoch, startNextEpoch, writeKey } from './helpers/actions.ts';
 import { splitIntoGroups } from './helpers/groups.ts';
 import { becomeWall, pressNext, startLesson } from './helpers/lessons.ts';
-import { guestOf, viewOf } from './helpers/screen.ts';
-import { screenWaitMsMax, waitFor } from './helpers/story.ts';
+import { guestOf, sessionOf, viewOf } from './helpers/screen.ts';
+import { expectOnScreens, plainDevices, screenWaitMsMax, waitFor } from './helpers/story.ts';
 
 /** A phone needs several seconds for it. */
 const page = Array.from({ length: 20 }, (_, i) => `page ${i}`);
@@ -66,6 +69,57 @@ test('a question interrupts the download, the code does not run, and a screen fe
     expect([ben.tab.app?.memberCode, hasBegun(screen)]).toEqual([null, false]);
   }));
 
+test('a phone in a group commits with the code of its protocol alone', () =>
+  inHall(async (room) => {
+    const phones = [scan(room), scan(room)];
+    await waitFor(room, screenWaitMsMax, () => phones.every(({ place }) => place?.at === 'hall'));
+    await splitIntoGroups(room, 'raft', [1, 1]);
+    for (const { browser } of phones)
+      expect([...browser.code.cached]).toEqual(expect.not.arrayContaining(['pbft']));
+    await waitFor(room, 30_000, () => phones.every(({ browser }) => browser.code.has('all')));
+  }));
+
+/** Plays `story` in a room of four phones that has just begun to run Raft. */
+function underRaft(story: (room: SimulatedRoom) => Promise<void>): Promise<void> {
+  const open = async (room: SimulatedRoom): Promise<void> => {
+    await room.open({ people: plainDevices(4), bots: 0 });
+    for (const { browser } of room.people) browser.code.refusesPrefetch = true;
+    await room.startEpoch({ protocol: 'raft', pace: 'wifi', switches: [] });
+    await story(room);
+  };
+  return SimulatedRoom.play(1, open, {
+    ...venues.classroom,
+    code: { ...code, parts: { ...parts, page: [] } },
+  });
+}
+
+test('an idle room fetches the rest, so that it can change its protocol without the server', () =>
+  underRaft(async (room) => {
+    const caches = room.people.map(({ browser }) => browser.code);
+    expect(caches.filter((cache) => cache.has('pbft'))).toEqual([]);
+    for (const cache of caches) cache.refusesPrefetch = false;
+    await waitFor(room, 60_000, () => caches.every((cache) => cache.has('all')));
+    for (const cache of caches) cache.isUnreachable = true;
+    await startNextEpoch(room, { protocol: 'pbft' });
+    await writeKey(room, room.founder, 'lunch');
+  }));
+
+test('a replica whose code does not load says so, and starts by itself when the code has come', () =>
+  underRaft(async (room) => {
+    const ben = present(room.people[1]);
+    ben.browser.code.isUnreachable = true;
+    requestEpoch(room.founder, { protocol: 'pbft' });
+    const halt = { condition: 'halted', why: codeMissingText, forGood: false };
+    await expectOnScreens(room, [ben], (on) => sessionOf(on).machine, halt);
+    await room.pass(120_000);
+    // The tab retries the download, and not the worker: each start takes an incarnation.
+    const { incarnation } = present(sessionOf(ben).run?.machine);
+    ben.browser.code.isUnreachable = false;
+    await expectOnScreens(room, [ben], (on) => sessionOf(on).machine?.condition, 'running');
+    expect(sessionOf(ben).run?.machine?.incarnation).toBe(incarnation + 1);
+    await writeKey(room, ben, 'lunch');
+  }));
+
 if (isFullSize) {
   test('the downloads of a hall are spread, also after a long question', () =>
     inHall(async (room) => {
@@ -74,7 +128,7 @@ if (isFullSize) {
       await room.pass(40_000);
       expect(guests.filter(hasBegun)).toHaveLength(0);
       await voteAndGoOn(room, guests);
-      await room.pass(15_000);
+      await room.pass(8_000);
       expect(guests.filter(hasBegun).length).toBeLessThan(12);
       await waitFor(room, 35_000, () => guests.every(hasCode));
     }));

@@ -8,41 +8,58 @@ import { buildVersion } from './version.ts';
 
 type Parts = readonly (keyof MemberFiles)[];
 
-/** The files that this page has downloaded. */
-const cached = new Set<string>();
+/** The downloads of this page that have succeeded or are under way, by path. */
+const downloads = new Map<string, Promise<unknown>>();
+let list: Promise<MemberFiles> | null = null;
 
 /** Downloads the files of these parts side by side. Rejects if one fails. */
 export async function fetchCode(parts: Parts): Promise<void> {
-  await Promise.all((await missingFilesOf(parts)).map((path) => download(path)));
+  await Promise.all((await filesOf(parts)).map(downloadOnce));
 }
 
 /** Downloads the files of these parts in the background, one at a time. Finished files stay cached on abort. */
 export async function prefetchCode(parts: Parts, signal: AbortSignal): Promise<void> {
-  const options = { signal, priority: 'low' } as const;
-  for (const path of await missingFilesOf(parts, options)) await download(path, options);
+  for (const path of await filesOf(parts)) {
+    // Nobody else waits for this download, because it may be aborted.
+    await (downloads.get(path) ?? download(path, { signal, priority: 'low' }));
+    downloads.set(path, Promise.resolve());
+  }
 }
 
-let list: MemberFiles | null = null;
-
-async function missingFilesOf(parts: Parts, options?: RequestInit): Promise<readonly string[]> {
+async function filesOf(parts: Parts): Promise<readonly string[]> {
   // Only the build writes the list of files, so the dev server has none.
   if (import.meta.env.DEV) return [];
-  const path = memberFilesPathOf(buildVersion);
-  const files = (list ??= JSON.parse(
-    new TextDecoder().decode(await download(path, options)),
-  ) as MemberFiles);
-  const needsSodium = !(await hasEd25519(browserSubtleCrypto()));
+  const [files, isNative] = await Promise.all([
+    (list ??= readList()),
+    hasEd25519(browserSubtleCrypto()),
+  ]);
   // The names may come from a facilitator, so some may be unknown.
   const paths = parts.flatMap((part) => (Object.hasOwn(files, part) ? files[part] : []));
-  return [...new Set(paths)].filter(
-    (one) => !cached.has(one) && (needsSodium || !isSodiumFile(one)),
-  );
+  return isNative ? paths.filter((path) => !isSodiumFile(path)) : paths;
 }
 
-async function download(path: string, options?: RequestInit): Promise<ArrayBuffer> {
+async function readList(): Promise<MemberFiles> {
+  try {
+    return JSON.parse(
+      await (await download(memberFilesPathOf(buildVersion))).text(),
+    ) as MemberFiles;
+  } catch (error) {
+    list = null;
+    throw error;
+  }
+}
+
+function downloadOnce(path: string): Promise<unknown> {
+  const known = downloads.get(path);
+  if (known) return known;
+  const started = download(path);
+  downloads.set(path, started);
+  started.catch(() => downloads.delete(path));
+  return started;
+}
+
+async function download(path: string, options?: RequestInit): Promise<Blob> {
   const response = await fetch(path, options);
   if (!response.ok) throw new Error(`${path} is missing.`);
-  const bytes = await response.arrayBuffer();
-  cached.add(path);
-  return bytes;
+  return response.blob();
 }

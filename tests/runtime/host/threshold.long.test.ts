@@ -53,8 +53,8 @@ const genesis: Genesis = {
 const epoch = epochSettingOf(genesis);
 const signersOf = (of = epoch): Promise<Signer[]> =>
   Promise.all(
-    people.map(({ id, secretKey }) =>
-      signerForEpoch({ self: id, secretKey, epoch: of }, browserThreadPlatform),
+    people.map(({ id, publicKey, secretKey }) =>
+      signerForEpoch({ self: id, publicKey, secretKey, epoch: of }, browserThreadPlatform),
     ),
   );
 const real = await signersOf();
@@ -64,7 +64,7 @@ const coin = (round: number): CoinName => ({ kind: 'COIN', instance: 1, round })
 const label = (proposer: number): CiphertextLabel => ({ kind: 'DECRYPT', instance: 1, proposer });
 
 describe.each<[string, Verifier, Signer[]]>([
-  ['BLS', verifierForEpoch(epoch, browserThreadPlatform), real],
+  ['BLS', await verifierForEpoch(epoch, browserThreadPlatform), real],
   ['symbolic', symbolic, voters.map((id) => symbolic.signerOf(id))],
 ])('%s', (_, verifier, signers) => {
   const refused: Signed[] = [];

@@ -3,40 +3,63 @@
  * code, and because a browser remembers a failed import until the page reloads.
  */
 import { browserSubtleCrypto, hasEd25519 } from '#runtime/host/crypto/ed25519.ts';
-import { memberFilesPathOf, type MemberFiles } from './member-files.ts';
+import { isSodiumFile, memberFilesPathOf, type MemberFiles } from './member-files.ts';
 import { buildVersion } from './version.ts';
 
-/**
- * Prefetches the workers' code before the first epoch, because the server may be gone by then. libsodium, where needed,
- * is fetched for every protocol: people join one by one, but all their workers start at the same moment.
- */
-export function prefetchWorkers(): void {
-  // If this fails, the replica itself reports that its program failed to load.
-  void listFiles(['workers'])
-    .then((paths) => Promise.all(paths.map((path) => download(path))))
-    .catch(() => undefined);
+type Parts = readonly (keyof MemberFiles)[];
+
+/** The downloads of this page that have succeeded or are under way, by path. */
+const downloads = new Map<string, Promise<unknown>>();
+let list: Promise<MemberFiles> | null = null;
+
+/** Downloads the files of these parts side by side. Rejects if one fails. */
+export async function fetchCode(parts: Parts): Promise<void> {
+  await Promise.all((await filesOf(parts)).map(downloadOnce));
 }
 
-/** Prefetches the code of members for a guest in the hall, one file at a time. Finished files stay cached on abort. */
-export async function prefetchMemberCode(signal: AbortSignal): Promise<void> {
-  const options = { signal, priority: 'low' } as const;
-  for (const path of await listFiles(['page', 'workers'], options)) await download(path, options);
+/** Downloads the files of these parts in the background, one at a time. Finished files stay cached on abort. */
+export async function prefetchCode(parts: Parts, signal: AbortSignal): Promise<void> {
+  for (const path of await filesOf(parts)) {
+    // Nobody else waits for this download, because it may be aborted.
+    await (downloads.get(path) ?? download(path, { signal, priority: 'low' }));
+    downloads.set(path, Promise.resolve());
+  }
 }
 
-async function listFiles(
-  parts: readonly ('page' | 'workers')[],
-  options?: RequestInit,
-): Promise<readonly string[]> {
+async function filesOf(parts: Parts): Promise<readonly string[]> {
   // Only the build writes the list of files, so the dev server has none.
   if (import.meta.env.DEV) return [];
-  const list = await download(memberFilesPathOf(buildVersion), options);
-  const files = JSON.parse(new TextDecoder().decode(list)) as MemberFiles;
-  const sodium = (await hasEd25519(browserSubtleCrypto())) ? [] : files.sodium;
-  return [...parts.flatMap((part) => files[part]), ...sodium];
+  const [files, isNative] = await Promise.all([
+    (list ??= readList()),
+    hasEd25519(browserSubtleCrypto()),
+  ]);
+  // The names may come from a facilitator, so some may be unknown.
+  const paths = parts.flatMap((part) => (Object.hasOwn(files, part) ? files[part] : []));
+  return isNative ? paths.filter((path) => !isSodiumFile(path)) : paths;
 }
 
-async function download(path: string, options?: RequestInit): Promise<ArrayBuffer> {
+async function readList(): Promise<MemberFiles> {
+  try {
+    return JSON.parse(
+      await (await download(memberFilesPathOf(buildVersion))).text(),
+    ) as MemberFiles;
+  } catch (error) {
+    list = null;
+    throw error;
+  }
+}
+
+function downloadOnce(path: string): Promise<unknown> {
+  const known = downloads.get(path);
+  if (known) return known;
+  const started = download(path);
+  downloads.set(path, started);
+  started.catch(() => downloads.delete(path));
+  return started;
+}
+
+async function download(path: string, options?: RequestInit): Promise<Blob> {
   const response = await fetch(path, options);
   if (!response.ok) throw new Error(`${path} is missing.`);
-  return response.arrayBuffer();
+  return response.blob();
 }

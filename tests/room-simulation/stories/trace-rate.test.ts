@@ -1,5 +1,6 @@
 /** A small cluster publishes fewer batches in a group, or while it is busy. What people follow still comes at once. */
 import { describe, expect, test } from 'vitest';
+import { heartbeatsMissedMs, profiles } from '#protocols/shared/contract/timing.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
@@ -58,7 +59,8 @@ describe('a group', () => {
     'under %s reports heartbeats half as often, until a phone opens its inspector',
     (protocol) =>
       inGroup(protocol, async (room, phones) => {
-        const [owner, viewer] = [present(phones[0]), present(phones[1])];
+        const owner = present(phones[0]);
+        const viewer = present(phones[1]);
         expect(longestPauseSeconds(await batchTimes(room, owner, viewer))).toBe(2);
         present(viewer.screen).setInspecting(true);
         await room.pass(3_000);
@@ -66,18 +68,23 @@ describe('a group', () => {
       }),
   );
 
-  test.each([0, 500, 1_000, 1_500])('shows the timers run out after a crash at %i ms', (waitMs) =>
-    inGroup('raft', async (room, phones) => {
-      const leader = await waitForLeader(room, phones);
-      const others = peopleExcept(phones, leader);
-      const viewer = present(others[0]);
-      const { term } = replicaSummaryOf(viewer);
-      await room.pass(waitMs);
-      await press(room, leader, 'Crash');
-      await waitFor(room, 5_000, () => viewOf(viewer).seats.some(({ timer }) => timer));
-      expect(replicaSummaryOf(viewer).term).toBe(term);
-      await waitForLeader(room, others);
-    }),
+  test.each([0, 500, 1_000, 1_500])(
+    'reports every second again if the leader crashes after %i ms',
+    (waitMs) =>
+      inGroup('raft', async (room, phones) => {
+        const leader = await waitForLeader(room, phones);
+        const others = peopleExcept(phones, leader);
+        const viewer = present(others[0]);
+        await room.pass(waitMs);
+        await press(room, leader, 'Crash');
+        await room.pass(heartbeatsMissedMs(profiles.wifi));
+        let isReported = false;
+        sessionOf(viewer).listen((event) => {
+          isReported ||= event.type === 'steps' && event.from === sessionOf(viewer).id;
+        });
+        await waitFor(room, 1_100, () => isReported);
+        await waitForLeader(room, others);
+      }),
   );
 });
 

@@ -11,7 +11,7 @@ import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { TraceDetail } from '#runtime/host/trace-wire.ts';
 import { summarizeReplica } from '#runtime/host/replica-summary.ts';
 import { StorePublisher } from './store-publisher.ts';
-import { regularMs, TracePublisher } from './trace-publisher.ts';
+import { TracePublisher } from './trace-publisher.ts';
 import type { EpochConfig, FromReplicaWorker } from '../worker-messages.ts';
 
 /**
@@ -21,6 +21,8 @@ import type { EpochConfig, FromReplicaWorker } from '../worker-messages.ts';
  */
 const bytesPerMs = 400;
 const burstMs = 1_000;
+/** Missing heartbeats cause no step, but make a batch due sooner. So an idle worker looks again after this long, in ms. */
+const recheckMs = 500;
 
 export interface ScreenUpdateSchedulerOptions<M, S, N> {
   readonly protocol: ProtocolOutline<M, S, N>;
@@ -72,10 +74,10 @@ export class ScreenUpdateScheduler<M, S, N> {
     return this.#trace.isUpToDate && this.#store.isUpToDate;
   }
 
-  /** Time until the next batch may be due; negative if it is late. Missing heartbeats can make it due sooner. */
+  /** Time until the next batch may be due; negative if it is late. */
   get dueInMs(): number {
     const now = this.#now;
-    return Math.min(this.#lastAt + this.#trace.dueAfterMs(now) - now, regularMs.full);
+    return Math.min(this.#lastAt + this.#trace.dueAfterMs(now) - now, recheckMs);
   }
 
   /** Posts the next trace batch and the next store report to the page, each only if it is due. */

@@ -31,7 +31,7 @@ const repeatedText = /,"writer":"\w+"|"(?:batch|command|op|key|value)":/g;
  */
 const batchesPerSecond = 16;
 /** Interval of the regular report, in ms: `brief` in a large cluster, and for heartbeats that no screen shows in full. */
-export const regularMs = { full: 1_000, brief: 2_000 } as const;
+const regularMs = { full: 1_000, brief: 2_000 } as const;
 /**
  * A replica is busy while it executes more than `perSecond` commands a second, after a burst of `burst`. People do not
  * write that fast, and nobody can follow it on a screen.

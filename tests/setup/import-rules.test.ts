@@ -53,7 +53,7 @@ test.each([
 test.each([
   ['protocols/raft/replica.ts', '#protocols/shared/contract/replica.ts'],
   ['protocols/raft/messages.ts', 'valibot'],
-  ['protocols/registry.ts', './raft/protocol.ts'],
+  ['protocols/registry.ts', './raft/outline.ts'],
   ['src/lib/runtime/tab/x.ts', '#protocols/registry.ts'],
   ['src/lib/ui/cluster/protocols/pbft/x.ts', '#protocols/pbft/a.ts'],
   ['src/lib/ui/cluster/protocols/registry.ts', './pbft/vote-matrix.ts'],

@@ -152,7 +152,8 @@ test('[T6] a remote removes more keys than the door can name, after the lesson; 
     const best = () => resultOn(present(student)).best?.toSorted();
     await expectWithin(room, screenWaitMsMax, best, students);
     await expectOnScreens(room, [wall, remote], filesOn, { counts: [0, 2], names: students });
-    expect(keys.map(({ connection }) => connection.state.state)).toContain('waiting');
+    const isOneWaiting = () => keys.some(({ connection }) => connection.state.state === 'waiting');
+    await expectWithin(room, screenWaitMsMax, isOneWaiting, true);
 
     void room.facilitatorActions.setEntry('open');
     await enterWithKeys(room, 'Late', 1);

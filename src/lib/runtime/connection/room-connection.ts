@@ -19,7 +19,7 @@ import { HallEntry, type RoomSideEvent } from '#runtime/room/entry/hall-entry.ts
 import type { RoomEntry, RoomEntryOptions } from '#runtime/room/entry/room-entry.ts';
 import { saveRoomRecord, loadRoomRecord } from '#runtime/room/entry/room-record.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
-import { scheduleCodePrefetch } from '#runtime/version/code-schedule.ts';
+import { scheduleCodePrefetch } from '#runtime/platform/code-schedule.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 
 export type RoomConnectionEvent<View extends HallContent> =

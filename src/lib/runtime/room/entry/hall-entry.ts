@@ -5,7 +5,7 @@ import { admissionOf } from '#signaling/rules/signed-policy.ts';
 import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import { HallGuest } from '#runtime/hall/guest.ts';
 import { linksSurviveSleepMs } from '#runtime/tab/lifecycle.ts';
-import type { CodeDemand } from '#runtime/version/code-schedule.ts';
+import type { CodeDemand } from '#runtime/platform/code-schedule.ts';
 import type { MemberEntryEvent, RoomEntryOptions } from './room-entry.ts';
 import { saveRoomRecord, loadRoomRecord } from './room-record.ts';
 import { SignalingClient, type SignalingEvent } from './signaling-client.ts';

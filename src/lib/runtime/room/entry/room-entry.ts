@@ -43,7 +43,7 @@ import { roomConnectorFor, type RoomConnector } from './connector.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
 import type { HallHost } from '#runtime/hall/host.ts';
-import type { CodeDemand } from '#runtime/version/code-schedule.ts';
+import type { CodeDemand } from '#runtime/platform/code-schedule.ts';
 
 /** On an unstable network all links are replaced at most this often, in ms: each is an RTCPeerConnection. */
 const restartEveryMs = 5_000;

@@ -19,7 +19,7 @@ import type { ClientLoadOptions } from '#runtime/tab/client/load.ts';
 import type { ManualStep, WaitingInput } from '#runtime/tab/replica/waiting-input.ts';
 import type { EpochConfig, ClientLoadReport } from '#runtime/tab/worker-messages.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
-import { refetchCode } from '#runtime/version/code-schedule.ts';
+import { refetchCode } from '#runtime/platform/code-schedule.ts';
 import { epochSettingOf, protocolVersionProblem, type Genesis } from './genesis.ts';
 import type { RoomFiles } from '../files/room-files.ts';
 import { LostWriteTracker } from '../seats/lost-writes.ts';

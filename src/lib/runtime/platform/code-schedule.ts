@@ -1,7 +1,7 @@
 /** Decides when a tab downloads the code of members: ahead of its use, and again after a failure. */
-import { delay, repeatOnClock } from '#runtime/platform/clock.ts';
-import type { PagePlatform } from '#runtime/platform/platform.ts';
-import type { CodePart } from './member-files.ts';
+import { delay, repeatOnClock } from './clock.ts';
+import type { PagePlatform } from './platform.ts';
+import type { CodePart } from '#runtime/version/member-files.ts';
 
 /** How often the tab checks whether a download is due, or must give way. */
 const tickMs = 1_000;

@@ -32,7 +32,7 @@ async function openWall(wall: Page, lesson: Lesson): Promise<void> {
 /** Ends each phase at once. With the buttons, each page would stand for a while. */
 async function hurryToVerdict(page: Page): Promise<void> {
   const goOn = (): boolean => {
-    const controller = globalThis.synod.screen?.lessons.controller;
+    const controller = globalThis.synod.screen?.lessons?.controller;
     if (controller?.run?.phase === 'verdict') return true;
     controller?.next();
     return false;
@@ -44,7 +44,7 @@ async function hurryToVerdict(page: Page): Promise<void> {
 async function skipVote(page: Page): Promise<void> {
   await expect(page.getByRole('group', { name: 'Answers' })).toBeVisible();
   await page.evaluate(() => {
-    const controller = globalThis.synod.screen?.lessons.controller;
+    const controller = globalThis.synod.screen?.lessons?.controller;
     controller?.next();
     controller?.next();
   });

@@ -112,7 +112,7 @@ test(
 
     await wall.evaluate((lesson) => {
       const plan = { isScored: true, isByName: false, holder: null };
-      return globalThis.synod.screen?.lessons.controller?.start({ lesson }, plan);
+      return globalThis.synod.screen?.lessons?.controller?.start({ lesson }, plan);
     }, twoAreLeftLesson.id);
     const cleo = await phoneOf(wall);
     await enterHall(cleo, link, 'Cleo');

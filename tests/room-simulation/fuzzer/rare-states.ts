@@ -57,7 +57,7 @@ const screenStates = {
   'the room of a group': ({ view }) => view?.header.group,
   'a split lobby': ({ view }) => view?.split.plan && view.header.phase === 'lobby',
   'a split hall': ({ view }) => view?.split.plan && view.hall.isOpen,
-  'a split during a lesson': ({ view, screen }) => view?.split.plan && screen?.lessons.isOn,
+  'a split during a lesson': ({ view, screen }) => view?.split.plan && screen?.lessonsLoader.isOn,
   'a board of a deputy': ({ view, groups }) =>
     groups?.board && view?.header.facilitator && !view.header.facilitation.isFounder,
   'a refused change of group': ({ groups }) => groups?.request?.refusal,
@@ -74,8 +74,8 @@ const screenStates = {
   ),
   'a true board: an experiment is done': truePicture(({ isDone }) => isDone === true),
   'a gathered group': ({ groups }) => groups?.waitsFor === 'start' && groups.place,
-  'a question of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'ask',
-  'a result of a lesson': ({ screen }) => screen?.lessons.view?.phase === 'result',
+  'a question of a lesson': ({ screen }) => screen?.lessons?.view?.phase === 'ask',
+  'a result of a lesson': ({ screen }) => screen?.lessons?.view?.phase === 'result',
 } satisfies Record<string, (person: Person, oracle: FuzzOracle) => unknown>;
 
 const keysInside = ({ keys }: Script): number => keys.filter(({ isInside }) => isInside).length;
@@ -101,7 +101,7 @@ const scriptStates = {
   'over 256 keys inside': (script) => keysInside(script) > policyLimits.removedMax,
   'over 1,000 keys inside': (script) => keysInside(script) > 1_000,
   'counted votes of keys': onScreens(({ screen }, script) =>
-    [...(screen?.lessons.controller?.ballots.names.keys() ?? [])].some((id) => script.owns(id)),
+    [...(screen?.lessons?.controller?.ballots.names.keys() ?? [])].some((id) => script.owns(id)),
   ),
   'raised hands of keys': onScreens(({ view }, script) =>
     view?.hall.hands.some((id) => script.owns(id)),
@@ -116,7 +116,7 @@ const scriptStates = {
     ({ screen }, script) => (screen?.session.facilitators.length ?? 0) > 1 && keysInside(script),
   ),
   'keys during a lesson': onScreens(
-    ({ screen }, script) => screen?.lessons.view?.epoch && keysInside(script),
+    ({ screen }, script) => screen?.lessons?.view?.epoch && keysInside(script),
   ),
   'a key as a first member': onScreens(
     ({ groups }, { keys }) => groups?.place && keys.some(({ id }) => id === groups.place?.founder),

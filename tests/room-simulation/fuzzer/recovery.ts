@@ -464,7 +464,7 @@ export class RecoveryCheck {
     if (roomConfig.frozen !== null) void facilitatorActions.freeze(false);
     if (roomConfig.partition) void facilitatorActions.healAll();
     if (roomConfig.split) void facilitatorActions.callBack();
-    if (roomConfig.presenter) void lessons.controls.dispatch({ type: 'leave' });
+    if (roomConfig.presenter) void lessons?.controls.dispatch({ type: 'leave' });
     else void screen.runningActivity?.set(() => null);
     if (view?.door?.entry !== 'open') void facilitatorActions.setEntry('open');
     if (!roomConfig.hallWrites) void facilitatorActions.allowHallWrites(true);

@@ -8,7 +8,7 @@ export function lessonShownTo({ guest, screen, tab }: Person): PublicLessonView 
   if (guest) return guest.state.view.lesson;
   const { selected } = tab;
   const isSlide = selected?.type === 'slide' && selected.content.type === 'lesson';
-  return isSlide ? (screen?.lessons.view ?? null) : null;
+  return isSlide ? (screen?.lessons?.view ?? null) : null;
 }
 
 export class Attendee {
@@ -30,7 +30,7 @@ export class Attendee {
   look(now: number): void {
     const { guest, screen } = this.person;
     const view = lessonShownTo(this.person);
-    const memberPart = screen?.lessons.view?.own;
+    const memberPart = screen?.lessons?.view?.own;
     const own = view && guest ? ownAnswer(view, guest.state.own, guest.state.sent) : memberPart;
     if (!view || !own) return;
     const { question, phase, turn } = view;
@@ -41,8 +41,8 @@ export class Attendee {
       const answer = vote?.answer ?? this.#random.pick(question.answers).answer;
       this.votes.set(question.turn, { answer, isCounted: false });
       if (guest) guest.vote({ turn: question.turn, answer });
-      else screen?.lessons.answer(answer);
-    } else if (memberPart?.button && this.#hasDecided(`act ${turn}`, now)) screen?.lessons.press();
+      else screen?.lessons?.answer(answer);
+    } else if (memberPart?.button && this.#hasDecided(`act ${turn}`, now)) screen?.lessons?.press();
   }
 
   #hasDecided(offer: string, now: number): boolean {

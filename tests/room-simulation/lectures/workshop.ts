@@ -58,7 +58,7 @@ export class SimulatedWorkshop {
   }
 
   get lessons() {
-    return present(this.#room.founder.screen).lessons;
+    return present(this.#room.founder.screen?.lessons);
   }
 
   /** Each experiment in which a group had another outcome than the workshop teaches. */

@@ -85,7 +85,7 @@ test('a liar chooses its words and waits for its accomplice, and the slide draws
       room,
       5_000,
       () =>
-        accomplice.screen?.lessons.view?.groupResults ??
+        accomplice.screen?.lessons?.view?.groupResults ??
         accomplice.guest?.state.view.lesson?.groupResults,
     );
     expect(lie?.words).toEqual([2, 0]);
@@ -199,7 +199,7 @@ if (isFullSize) {
         press(present(holderOf(workshop, 'lie')));
         await workshop.finishExperiment();
         await workshop.press('next');
-        const { lessons } = present((await pairRemote(room)).screen);
+        const lessons = present((await pairRemote(room)).screen?.lessons);
         await waitFor(room, 15_000, () => lessons.agenda);
         if (when === 'during') await workshop.reachExperiment();
         void lessons.controller?.takeOver();

@@ -110,8 +110,8 @@ test('[T1] a deputy leads instead of the founder, and nothing that it sent outla
     void room.facilitatorActions.delegate(id);
     await startLesson(room, ana, twoAreLeftLesson);
     await expectOnScreens(room, [ben], (one) => one.view?.header.epoch, 1);
-    void roomLessonsOf(ben).controller?.takeOver();
-    await expectOnScreens(room, room.people, (one) => roomLessonsOf(one).presenterName, 'Ben');
+    void (await waitFor(room, screenWaitMsMax, () => ben.screen?.lessons?.controller)).takeOver();
+    await expectOnScreens(room, room.people, (one) => one.screen?.lessons?.presenterName, 'Ben');
     await castVote(room, cleo, answerTextOf(twoAreLeftLesson, 0, 'right'));
     await expectOnScreens(room, [ben], turnoutTextOn, '1 of 3');
 

@@ -162,7 +162,7 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))(
     test('Back returns to the slide, Skip leaves the groups out, and a jump ends the split', () =>
       inLecture(way, async (room, wall, phones) => {
         const deputy = await pairRemote(room);
-        roomLessonsOf(deputy).controls.setRemote(false);
+        present(deputy.screen).seatChoice.setRemote(false);
         await startLesson(room, wall, { agenda, index: 0 });
         await pressNext(room, wall, splitLabel);
         await pressNext(room, wall, 'Start the clusters');
@@ -321,11 +321,11 @@ if (isFullSize) {
       const [first, victim] = peopleInGroup(room, 1) as [Person, Person];
       const session = sessionOf(first);
       const { id } = sessionOf(victim);
-      expect(roomLessonsOf(first)).toMatchObject({ controller: null, agenda: null });
+      expect(present(first.screen).lessons).toBeNull();
       const printer = printerControllerOf(first);
       const follower = first.tab.app?.groupActions as GroupFollower;
       present(follower.entry).allows = () => true;
-      void roomLessonsOf(first).handle.facilitator.setPresenter(session.id);
+      void session.configStore.update(() => ({ presenter: session.id }));
       void openPrinter(printer, 'fencing');
       await waitFor(room, screenWaitMsMax, () => session.presenter && printer.instance);
       const start = initialLessonRun(aNewDiskLesson, [{ role: 'A', id, isBot: false }], 1);
@@ -348,12 +348,8 @@ if (isFullSize) {
         });
         channel.send(id, { type: 'lessonRemote' });
         await room.pass(2_000);
-        const { lessons, applications, runningActivity, seatChoice } = present(victim.screen);
-        expect([lessons.workshop, applications.client, runningActivity]).toEqual([
-          null,
-          null,
-          null,
-        ]);
+        const { lessons, runningActivity, seatChoice } = present(victim.screen);
+        expect([lessons, runningActivity]).toEqual([null, null]);
         expect([sessionOf(victim).id, seatChoice.wantsSeat]).toEqual([id, true]);
       }
     }));

@@ -155,7 +155,7 @@ describe('a clicker', () => {
 });
 
 describe('a remote', () => {
-  const tallyOn = ({ screen }: Person) => screen?.lessons.controller?.tally;
+  const tallyOn = ({ screen }: Person) => screen?.lessons?.controller?.tally;
 
   test('a phone pairs from the hall, starts the agenda, and has the note and the votes so far', () =>
     inLobby(

@@ -125,7 +125,7 @@ test('a lesson ends if its cluster is undone, and leaves the cluster in use alon
   withDeputies(async (room, [ana, ben]) => {
     ana.setNetwork('silent');
     const options = { isScored: false, isByName: false, holder: null };
-    void present(ana.screen?.lessons.controller).start({ lesson: 'both-sides' }, options);
+    void present(ana.screen?.lessons?.controller).start({ lesson: 'both-sides' }, options);
     await expectOnScreens(room, [ana], epochOn, 2);
     await changeAndWrite(room, ben);
     ana.setNetwork('online');

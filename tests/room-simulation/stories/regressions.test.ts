@@ -264,7 +264,7 @@ describe('state that was sent only once', () => {
           isByName: false,
           holder: null,
         } as const;
-        void present(ben.screen).lessons.controls.dispatch(start);
+        void present(ben.screen?.lessons).controls.dispatch(start);
         await expectWithin(room, 10_000, () => ana.view?.header.epoch, 2);
         ben.tab.reload();
         await room.pass(10_000);

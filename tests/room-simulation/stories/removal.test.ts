@@ -100,7 +100,7 @@ async function reload(room: SimulatedRoom, person: Person): Promise<void> {
   await waitFor(
     room,
     screenWaitMsMax,
-    () => person.view?.door && person.screen?.lessons.controller,
+    () => person.view?.door && person.screen?.lessons?.controller,
   );
 }
 

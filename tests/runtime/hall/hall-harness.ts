@@ -100,6 +100,7 @@ export class HallHarness {
         memberSince: () => null,
         isBlank: () => false,
         groupOrder: () => null,
+        upcomingCode: () => [],
         hasLessons: () => false,
         writing: () => 'open',
         emptyEpoch: () => 1,

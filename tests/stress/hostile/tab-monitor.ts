@@ -134,7 +134,7 @@ export class TabMonitor {
     const { holder, entries } = view.store;
     return {
       facilitators: session.facilitators,
-      orders: JSON.stringify([phase, epoch, frozen, lessons.isOn, ordersOf(session)]),
+      orders: JSON.stringify([phase, epoch, frozen, lessons?.isOn, ordersOf(session)]),
       ring: view.seats.map(({ id }) => id),
       committed: Math.max(
         clusterCommitIndex(view.seats),

@@ -38,7 +38,7 @@
       // A hall guest keeps the pairing code in its URL until the founder confirms and the device becomes a member.
       if (place.at === 'hall') place.handle.guest.askPairing(deviceCode);
       if (!screen) return;
-      if (isRemoteInvitation(page.url.hash)) screen.lessons.controls.setRemote(true);
+      if (isRemoteInvitation(page.url.hash)) screen.seatChoice.setRemote(true);
       screen.facilitatorActions.askPairing(deviceCode);
       void goto(withoutDeviceCode(page.url.hash), { replaceState: true });
     });

@@ -37,10 +37,10 @@
   const mustStayAwake = $derived.by(() => {
     if (groups) return true;
     if (!screen) return false;
-    const { lessons, view } = screen;
+    const { lessonsLoader, seatChoice, view } = screen;
     return (
-      lessons.isOn ||
-      lessons.controls.isRemote ||
+      lessonsLoader.isOn ||
+      seatChoice.isRemote ||
       (view?.header.phase === 'running' && view.header.seated)
     );
   });

@@ -2,6 +2,7 @@
   import { onMount, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { defaultProtocol } from '#protocols/registry.ts';
+  import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
   import type { RoomActions } from '#ui/screens/room/room-view.ts';
   import type { LobbyActions } from '#ui/screens/lobby/lobby-view.ts';
   import type { RoomMoveActions } from '#ui/cluster/status/facilitation.ts';
@@ -23,7 +24,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { customTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
+  import LessonsLoading from '#features/workshop/ui/lessons/room/LessonsLoading.svelte';
   import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
   import ClickerKeys from '#features/workshop/ui/remote/ClickerKeys.svelte';
   import RemoteButton from '#features/workshop/ui/remote/RemoteButton.svelte';
@@ -68,13 +69,12 @@
   setTextFilter(() => screen.filterText);
   setPeopleDirectory(() => screen.peopleDirectory);
   setTimeTravel(() => screen.timeTravel);
-  const { lessons } = $derived(screen);
-  const { controls } = $derived(lessons);
+  const { lessons, lessonsLoader: loader, seatChoice } = $derived(screen);
   $effect(() => {
     screen.session.controls.onWipe = onWipe;
   });
 
-  const turn = $derived(lessons.view?.turn);
+  const turn = $derived(lessons?.view?.turn);
   // Each new step of a lesson returns every screen to the lesson's slide, and ends time travel.
   $effect(() => {
     if (turn === undefined) return;
@@ -89,9 +89,9 @@
   const isFacilitator = $derived(view?.header.facilitator ?? false);
   const large = new MediaQuery(media['not-phone']);
   $effect(() => {
-    const { seatChoice } = screen;
+    const choice = seatChoice;
     const isLarge = large.current;
-    untrack(() => seatChoice.setLarge(isLarge));
+    untrack(() => choice.setLarge(isLarge));
   });
   const isBlank = $derived(selected?.type === 'blank');
   const isRunning = $derived(view?.header.phase === 'running');
@@ -169,9 +169,12 @@
 
 <TabTitle status={screen.tabStatus} />
 {#if view && selected}
-  {#if selected.type === 'remote'}
+  {#if selected.type === 'remote' && !lessons}
+    <LessonsLoading {loader} isPage />
+  {:else if selected.type === 'remote' && lessons}
     <RemoteScreen
       {screen}
+      {lessons}
       header={view.header}
       hall={view.hall}
       members={view.members}
@@ -202,7 +205,7 @@
       {groups}
       experiment={groups.experiment}
       actions={app.groupActions}
-      nameOf={lessons.nameOf}
+      nameOf={(id) => bidiIsolate(screen.session.nameOf(id))}
       {onLeave}
     >
       {#snippet notes()}
@@ -231,7 +234,7 @@
     </RunningRoom>
   {:else if selected.type === 'wallLobby'}
     <WallLobby
-      title={customTitleOf(lessons.agenda)}
+      title={lessons?.customTitle ?? ''}
       code={view.header.code}
       url={view.header.inviteUrl}
       names={presentGuestNames(view)}
@@ -251,13 +254,14 @@
     </WallLobby>
   {:else if selected.type === 'lobby'}
     <Lobby {view} actions={lobby} {files}>
-      {#snippet lessonButtons()}<LessonPicker {lessons} members={view.members} quiet />{/snippet}
+      {#snippet lessonButtons()}<LessonPicker {loader} members={view.members} quiet />{/snippet}
       {#snippet menuItems()}
-        <RemoteButton header={view.header} actions={room} {controls} />
+        <RemoteButton header={view.header} actions={room} {seatChoice} />
       {/snippet}
     </Lobby>
   {/if}
-  {#if isFacilitator}
+  {#if isFacilitator && lessons}
+    {@const { controls } = lessons}
     <ClickerKeys
       {controls}
       isOn={isSplit || lessons.isOn || controls.status?.nextRefusal === null}

@@ -9,6 +9,7 @@
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
   import SceneTraffic from '#features/workshop/ui/lessons/slide/SceneTraffic.svelte';
+  import LessonsLoading from '#features/workshop/ui/lessons/room/LessonsLoading.svelte';
   import WorkshopSummary from '#features/workshop/ui/lessons/room/WorkshopSummary.svelte';
   import FreezeButton from '#ui/panels/facilitator/FreezeButton.svelte';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
@@ -36,10 +37,10 @@
   }
   const { screen, view, actions, selected, onControls, onSeat }: Props = $props();
   const { content, isWall, offersControls } = $derived(selected);
-  const { lessons, timeTravel, activities } = $derived(screen);
+  const { lessons, lessonsLoader: loader, timeTravel, activities } = $derived(screen);
   const activity = $derived(screen.runningActivity);
   const { header } = $derived(view);
-  const { workshop, controller, view: lesson, isPresenter, presenterName } = $derived(lessons);
+  const lesson = $derived(lessons?.view);
   const picture = $derived(timeTravel.picture ?? view);
   const self = $derived((!isWall && view.seats.find(({ mine }) => mine)?.id) || null);
   const large = new MediaQuery(media['not-phone']);
@@ -47,7 +48,7 @@
 
   /** When the last lesson ended, in ms of `performance.now()`. */
   let lessonsEndedAt = $state(-Infinity);
-  const isInLessons = $derived(lessons.isOn);
+  const isInLessons = $derived(loader.isOn);
   $effect(() => (isInLessons ? () => (lessonsEndedAt = performance.now()) : undefined));
 
   function onkeydown(event: KeyboardEvent) {
@@ -103,12 +104,12 @@
 {/snippet}
 
 {#snippet foot(activityItems?: Snippet)}
-  {#if isWall || controller}
+  {#if isWall || header.facilitator}
     <SlideFoot {screen} {view} {actions} {isWall}>
       {#if isWall}<JoinButton {header} onInvite={() => (sheet = 'invite')} />{/if}
       {#snippet roomItems()}
         <FreezeButton isFrozen={header.frozen} onFreeze={actions.freeze} />
-        {#if isWall && !lessons.isOn}
+        {#if isWall && !loader.isOn}
           <ActivityStartButtons controllers={activities.all} />
         {/if}
         {@render activityItems?.()}
@@ -140,7 +141,8 @@
       isFacilitator={header.facilitator}
     />
   </Wall>
-{:else if content.type === 'lesson' && lesson}
+{:else if content.type === 'lesson' && lessons && lesson}
+  {@const { presenterName, isPresenter } = lessons}
   <LessonSlide
     view={lesson}
     actions={lessons}
@@ -156,19 +158,21 @@
       {/if}
     {/snippet}
   </LessonSlide>
-{:else if content.type === 'summary' && workshop}
-  <WorkshopSummary {screen} {workshop} {isWall} {notes} {foot} />
+{:else if content.type === 'summary' && lessons}
+  <WorkshopSummary {lessons} {isWall} {notes} {foot} />
 {:else}
   <main>
     <PeopleButton />
     {@render notes()}
-    <p class="entering" role="status">
-      <Text
-        value={content.type === 'unknownLesson'
-          ? 'This page does not know the lesson of this room. Reload it.'
-          : 'Joining the lesson…'}
-      />
-    </p>
+    {#if lessons}
+      <p class="entering" role="status">
+        <Text
+          value={content.type === 'unknownLesson'
+            ? 'This page does not know the lesson of this room. Reload it.'
+            : 'Joining the lesson…'}
+        />
+      </p>
+    {:else}<LessonsLoading {loader} isPage />{/if}
   </main>
 {/if}
 

@@ -39,7 +39,7 @@
   const closedTabs = $derived(closedTabsNoteOf(app, view));
   const groupLeader = $derived(groupLeaderNoteOf(screens));
   const workshop = $derived(screen.lessons);
-  const { session } = $derived(screen);
+  const { session, lessonsLoader: loader, seatChoice } = $derived(screen);
   const { setAside } = $derived(view.files);
 
   /** The Back button. From a bot's screen it returns to screen 0, which is always the user's own. */
@@ -65,20 +65,20 @@
   {/snippet}
   {#snippet lieEditor(onClose)}<LieEditorLoader {view} {actions} {onClose} />{/snippet}
   {#snippet lessons()}
-    {#if !workshop.isOn && workshop.controller}
-      <LessonPicker lessons={workshop} members={view.members} quiet />
+    {#if !loader.isOn && view.header.facilitator}
+      <LessonPicker {loader} members={view.members} quiet />
     {/if}
   {/snippet}
   {#snippet menuItems()}
-    {#if !workshop.isOn}
-      <ResultsButton lessons={workshop} />
+    {#if !loader.isOn}
+      {#if workshop}<ResultsButton lessons={workshop} />{/if}
       {@render startButtons()}
-      <RemoteButton header={view.header} {actions} controls={workshop.controls} />
+      <RemoteButton header={view.header} {actions} {seatChoice} />
     {/if}
     <button type="button" onclick={() => screens.chooseSeat(false)}>
       <Icon name="screen" />Wall screen
     </button>
-    {#if !screen.seatChoice.wantsSeat}
+    {#if !seatChoice.wantsSeat}
       <button type="button" onclick={() => screens.chooseSeat(true)}>
         <Icon name="person" />Take a seat
       </button>
@@ -105,7 +105,7 @@
         action={{ label: 'Back to my file', onPress: () => session.files.choose(setAside.file) }}
       />
     {/if}
-    {#if backTo?.type === 'lesson' && workshop.view?.caption}
+    {#if backTo?.type === 'lesson' && workshop?.view?.caption}
       <Note text={workshop.view.caption} label="In the lesson" icon="book" tone="ok" />
     {/if}
     {#if closedTabs}

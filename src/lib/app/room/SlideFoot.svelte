@@ -28,24 +28,24 @@
     readonly children?: Snippet;
   }
   const { screen, view, actions, isWall, roomItems, screenItems, children }: Props = $props();
-  const { lessons } = $derived(screen);
-  const { controller, controls } = $derived(lessons);
-  const { status } = $derived(controls);
+  const { lessons, lessonsLoader: loader, seatChoice } = $derived(screen);
+  const status = $derived(lessons?.controls.status);
   const opener = getPeopleSheetOpener();
   const people = $derived(opener());
   const waiting = $derived(people ? people.waiting + people.hands + people.flooding : 0);
-  const mayTakeOver = $derived(lessons.view !== null && !lessons.isPresenter);
+  const mayTakeOver = $derived(lessons?.view && !lessons.isPresenter);
   let picker = $state<LessonPicker>();
 </script>
 
 {#snippet takeOver()}
-  <button type="button" onclick={() => controller?.takeOver()}>
-    <Text value="Lead instead of {lessons.presenterName}" />
+  <button type="button" onclick={() => lessons?.controller?.takeOver()}>
+    <Text value="Lead instead of {lessons?.presenterName}" />
   </button>
 {/snippet}
 
 <Menu label="Menu" icon="menu" {waiting} opensUp>
-  {#if controller}
+  {#if lessons?.controller}
+    {@const { controls } = lessons}
     <MenuGroup title="Now">
       {#if status}<StepCommandButtons {controls} {status} />{/if}
       {#if lessons.view && !isWall}<NotesButton {lessons} />{/if}
@@ -56,10 +56,12 @@
         </button>
       {/if}
     </MenuGroup>
+  {/if}
+  {#if view.header.facilitator}
     <MenuGroup title="Workshop">
-      <LessonPicker bind:this={picker} {lessons} members={view.members} quiet />
-      <ResultsButton {lessons} />
-      <RemoteButton header={view.header} {actions} {controls} />
+      <LessonPicker bind:this={picker} {loader} members={view.members} quiet />
+      {#if lessons}<ResultsButton {lessons} />{/if}
+      <RemoteButton header={view.header} {actions} {seatChoice} />
     </MenuGroup>
     <MenuGroup title="The room">
       <PeopleButton />
@@ -70,7 +72,8 @@
   <MenuGroup title="This screen">{@render screenItems()}</MenuGroup>
 </Menu>
 {@render children?.()}
-{#if controller}
+{#if lessons?.controller}
+  {@const { controls } = lessons}
   <!-- A lesson cannot advance without its presenter, so offer to take over. -->
   {#if mayTakeOver && controls.isOwnerGone}{@render takeOver()}
   {:else if status}<PresenterButtons

@@ -29,7 +29,8 @@
   }
   const { screen, view, groups, actions, onSeat }: Props = $props();
   const { header, split } = $derived(view);
-  const { controls, groupsItemStatus: agendaStatus } = $derived(screen.lessons);
+  const { lessons, seatChoice } = $derived(screen);
+  const agendaStatus = $derived(lessons?.groupsItemStatus);
   const isInExperiment = $derived(split.plan?.experiment && !split.plan.isGathering);
   let sheet = $state<'invite' | null>(null);
 </script>
@@ -38,7 +39,10 @@
 
 {#snippet commands(status: PresenterStatus, wanted: StepCommand)}
   {@const available = status.available.filter((type) => type === wanted)}
-  <StepCommandButtons {controls} status={{ ...status, available }} />
+  {#if lessons}<StepCommandButtons
+      controls={lessons.controls}
+      status={{ ...status, available }}
+    />{/if}
 {/snippet}
 
 {#snippet groupControls()}
@@ -75,7 +79,7 @@
       <button type="button" aria-haspopup="dialog" onclick={() => (sheet = 'invite')}>
         <Icon name="qr" />Invite…
       </button>
-      <RemoteButton {header} {actions} {controls} />
+      <RemoteButton {header} {actions} {seatChoice} />
       {#if onSeat && !header.facilitator}
         <button type="button" onclick={onSeat}><Icon name="person" />Take a seat</button>
       {/if}
@@ -88,9 +92,9 @@
     {/if}
     <div class="lead row">
       {#if isInExperiment}{@render groupControls()}{/if}
-      {#if agendaStatus}
+      {#if lessons && agendaStatus}
         {@render commands(agendaStatus, 'tryAgain')}
-        <PresenterButtons {controls} status={agendaStatus} />
+        <PresenterButtons controls={lessons.controls} status={agendaStatus} />
       {/if}
     </div>
   {/snippet}

@@ -26,7 +26,7 @@ export function openInTabButtonOf(
   const [person] = app.screens.all;
   if (!person?.session.isFacilitator || seat.bot === '' || seat.membership !== 'voter') return null;
   // A lesson chooses its own seats, and a locked room or a group lets no new tab in.
-  const isClosed = person.lessons.isOn || view.header.locked || view.header.group !== null;
+  const isClosed = person.lessonsLoader.isOn || view.header.locked || view.header.group !== null;
   if (isClosed || hiddenTabsSleep.current || app.tabs.hasNoPath(view.header.code)) return null;
   // Moving a seat needs a quorum, because the cluster must first commit the end of its epoch.
   if (view.header.alive + view.header.unheard < view.header.quorum) return null;

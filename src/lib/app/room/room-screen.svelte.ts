@@ -31,8 +31,8 @@ import { rollCallViewOf } from '#ui/panels/people/roll-call-view.ts';
 import { withServerLoss } from '#ui/cluster/status/server-loss.ts';
 import { facilitationOf } from '#ui/cluster/status/facilitation.ts';
 import { pendingStepsInRoom } from '#ui/panels/controls/by-hand/room-steps.ts';
-import { RoomApplications } from '#features/workshop/in-room/room-applications.ts';
-import { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
+import { LessonsLoader } from '#features/workshop/in-room/lessons-loader.svelte.ts';
+import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 import { RoomMeasurements } from '#ui/cluster/measure/room-measurements.ts';
 import {
   type FacilitatorActions,
@@ -45,7 +45,6 @@ import { withOwnWait } from '#ui/screens/room/guests/guest-view.ts';
 import { Seater } from '#app/tabs/seater.ts';
 import { openActivityControllers, type ActivityControllers } from './activities.ts';
 import { SeatChoice } from './seat-choice.svelte.ts';
-import { workshopRoomOf } from './workshop-room.ts';
 import { TabStatusTracker, type TabStatus } from './tab-status.ts';
 import { leaderActionsInRoom } from '#ui/panels/controls/leader-actions.ts';
 import { liveSeatViewsOf } from '#ui/screens/room/seat-views.ts';
@@ -117,9 +116,8 @@ export class RoomScreen {
   readonly facilitatorActions: FacilitatorActions;
   readonly reach: ReplicaReach;
   readonly seater: Seater;
-  readonly lessons: RoomLessons;
+  readonly lessonsLoader: LessonsLoader;
   readonly activities: ActivityControllers;
-  readonly applications: RoomApplications;
   readonly #handle: JoinedRoom;
   /** The hash part of the invitation URL, including the `#`. */
   readonly #inviteHash: string;
@@ -198,8 +196,14 @@ export class RoomScreen {
       redraw: this.#redraw,
     });
     this.activities = openActivityControllers(handle);
-    this.applications = new RoomApplications(this.session, this.activities.printer);
-    this.lessons = new RoomLessons(workshopRoomOf(handle), this);
+    this.lessonsLoader = new LessonsLoader(this.session, {
+      isGroup: handle.group !== null,
+      isDemo: this.#isDemo,
+      importCode: async () => {
+        const { openLessons } = await import('./open-lessons.ts');
+        return () => openLessons(handle, this);
+      },
+    });
     if (this.session.run) this.#begin(this.session.run);
     this.session.reporter.forget();
     this.#stop.push(
@@ -219,8 +223,13 @@ export class RoomScreen {
     this.seater.close();
     this.#slowWrite.end();
     this.timeTravel.close();
-    this.lessons.close();
+    this.lessonsLoader.close();
     for (const controller of this.activities.all) controller.close();
+  }
+
+  /** This member's lessons; `null` until it needs them and their code has loaded. */
+  get lessons(): RoomLessons | null {
+    return this.lessonsLoader.lessons;
   }
 
   /** The first running activity, if any. During a lesson, the screen shows the lesson instead. */
@@ -300,7 +309,8 @@ export class RoomScreen {
    */
   #freeSeatsAfterRemoval({ roomConfig, before }: RoomConfigUpdate): void {
     if (!before || roomConfig.removalsOfMany === before.removalsOfMany) return;
-    if (firstFacilitatorOf(this.session) !== this.session.id || this.lessons.mayNeedCluster) return;
+    if (firstFacilitatorOf(this.session) !== this.session.id) return;
+    if (this.lessons?.mayNeedCluster ?? this.session.presenter !== null) return;
     void this.facilitatorActions.dropRemovedSeats();
   }
 
@@ -468,7 +478,7 @@ export class RoomScreen {
   get #showsAllSteps(): boolean {
     const { isFacilitator, wantsSeat } = this.session;
     if (this.#handle.group) return false;
-    return (isFacilitator || !wantsSeat) && !this.lessons.controls.isRemote;
+    return (isFacilitator || !wantsSeat) && !this.seatChoice.isRemote;
   }
 
   #publish(): void {

@@ -1,5 +1,5 @@
 /**
- * Decides whether a member takes a seat or acts as a wall. The founder's laptop becomes a wall automatically when the
+ * Decides whether a member takes a seat, acts as a wall, or is a remote. The founder's laptop becomes a wall automatically when the
  * room gets an agenda or a remote, unless the founder has chosen explicitly. Its replica then keeps running, so that
  * the cluster loses no voter, but it gets no seat in the next cluster.
  */
@@ -8,15 +8,21 @@ import type { BrowserFlag } from '#runtime/room/seats/member-storage.ts';
 
 export class SeatChoice {
   wantsSeat = $state(true);
+  /** Whether this device is a lecturer's remote control. */
+  isRemote = $state(false);
   readonly #handle: JoinedRoom;
   /** Whether the founder has explicitly chosen between a seat and a wall. The flag persists after the tab closes. */
   readonly #hasChosen: BrowserFlag;
+  /** Persists `isRemote` for this member in the browser's storage. */
+  readonly #remoteFlag: BrowserFlag;
   #isLarge = false;
   #isLecture = false;
 
   constructor(handle: JoinedRoom) {
     this.#handle = handle;
     this.#hasChosen = handle.session.storage.flag('seat-chosen');
+    this.#remoteFlag = handle.session.storage.flag('remote');
+    this.isRemote = this.#remoteFlag.isSet();
     this.refresh();
   }
 
@@ -24,6 +30,13 @@ export class SeatChoice {
   choose(wantsSeat: boolean): void {
     if (this.#isLecturer) this.#hasChosen.set(true);
     this.#set(wantsSeat);
+  }
+
+  /** Sets whether this device is a remote control. A remote takes no seat, no role and no vote. */
+  setRemote(isRemote: boolean): void {
+    this.isRemote = isRemote;
+    this.#remoteFlag.set(isRemote);
+    if (isRemote) this.#set(false);
   }
 
   /** Whether the window is larger than a phone's. */
@@ -38,7 +51,7 @@ export class SeatChoice {
     this.#becomeWallIfDue();
   }
 
-  /** Copies `wantsSeat` from the session, where it also changes when the device becomes a remote. */
+  /** Copies `wantsSeat` from the session, where it can also change. */
   refresh(): void {
     this.wantsSeat = this.#handle.session.wantsSeat;
   }

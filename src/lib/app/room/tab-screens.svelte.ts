@@ -115,25 +115,26 @@ export class TabScreens {
 
 /** Extracts the state that `selectScreen` needs; `null` until `screen` has published a view. */
 function screenStateOf(screen: RoomScreen, wantsControls: boolean): MemberScreenState | null {
-  const { view, lessons, timeTravel } = screen;
+  const { view, lessons, timeTravel, seatChoice } = screen;
   if (!view) return null;
-  const { workshop } = lessons;
+  const { isOn } = screen.lessonsLoader;
+  const { workshop = null, view: step = null } = lessons ?? {};
   const ui = screen.runningActivity?.ui;
   const lessonState = {
     workshop: workshop && { isOver: !workshop.run, isRewound: workshop.earlier !== undefined },
-    step: lessons.view && { isHidden: lessons.view.isHidden, epoch: lessons.view.epoch },
+    step: step && { isHidden: step.isHidden, epoch: step.epoch },
   };
   return {
     isFacilitator: view.header.facilitator,
-    wantsSeat: screen.seatChoice.wantsSeat,
-    isRemote: lessons.controls.isRemote,
+    wantsSeat: seatChoice.wantsSeat,
+    isRemote: seatChoice.isRemote,
     // A lesson's slide cannot show the past, so following a facilitator's time travel needs the full room view.
-    wantsControls: wantsControls || (lessons.isOn && timeTravel.isFollowing),
+    wantsControls: wantsControls || (isOn && timeTravel.isFollowing),
     epoch: view.header.epoch,
     isRunning: view.header.phase === 'running',
     isInGroup: view.header.group !== null,
     isWallBlank: view.people.isBlank,
-    lessons: lessons.isOn ? lessonState : null,
+    lessons: isOn ? lessonState : null,
     activity: ui ? { name: ui.activity.name, noun: ui.noun } : null,
   };
 }

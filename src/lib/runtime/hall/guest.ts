@@ -79,6 +79,8 @@ export interface HallGuestState<View extends HallContent = HallContent> {
   readonly pairing: PairingRequestState;
   /** The facilitator's instruction to split the room into groups; `null` unless the room is split. */
   readonly groupOrder: GroupOrder | null;
+  /** The parts of the code that the room will need next, in this order. A name may be unknown to this build. */
+  readonly upcomingCode: readonly string[];
   /** The latest group assignment that this guest received. */
   readonly assignment: GroupAssignment | null;
   readonly writing: HallWriteAvailability;
@@ -102,6 +104,7 @@ const firstState: HallGuestState = {
   rollCall: null,
   pairing: { step: 'idle' },
   groupOrder: null,
+  upcomingCode: [],
   assignment: null,
   writing: 'no cluster',
   writeAt: 0,
@@ -290,7 +293,7 @@ export class HallGuest<View extends HallContent = HallContent> {
     if (message.type === 'update') return this.#onUpdate(message);
     const { people } = message;
     if (message.type === 'state') {
-      const { hostName, isBlank, writing, view, cluster, groupOrder } = message;
+      const { hostName, isBlank, writing, view, cluster, groupOrder, upcomingCode } = message;
       this.#rollCall.call = message.rollCall;
       const writes = cluster ? this.#withLosses(cluster.losses) : this.#state.writes;
       return this.#change({
@@ -300,6 +303,7 @@ export class HallGuest<View extends HallContent = HallContent> {
         view,
         cluster,
         groupOrder,
+        upcomingCode,
         people,
         writes,
       });

@@ -57,6 +57,8 @@ export interface HostedRoom {
   isBlank(): boolean;
   /** The facilitator's instruction to split the room into groups; `null` unless the room is split. */
   groupOrder(): GroupOrder | null;
+  /** The parts of the code that guests should prefetch first, in this order. */
+  upcomingCode(): readonly string[];
   /** Whether a facilitator presents lessons. */
   hasLessons(): boolean;
   /** Whether the cluster accepts writes from guests, without regard to a running lesson. */
@@ -327,6 +329,7 @@ export class HallHost {
         rollCall: this.#rollCall,
         writing: this.#writing,
         groupOrder,
+        upcomingCode: room.upcomingCode(),
         view: (groupOrder ? null : this.#view) ?? emptyHallContent,
         // Omit the cluster while the room is split into groups, and during a lesson, which may need to hide it.
         cluster: groupOrder || this.#writing === 'lesson' ? null : this.#cluster,

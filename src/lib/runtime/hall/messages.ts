@@ -20,11 +20,14 @@ export const hallLimits = {
   /** How many lost updates guests get, and the length of the text that names the winning write. */
   lossesMax: 12,
   winnerCharactersMax: 400,
+  /** How many parts of the code a host may name. The registry has fewer. */
+  codePartsMax: 64,
 } as const;
 
 type Of<S extends v.GenericSchema> = DeepReadonly<v.InferOutput<S>>;
 
 const displayNameSchema = textSchema(200);
+const codePartNameSchema = v.pipe(v.string(), v.regex(/^[a-z][a-z\d]{0,31}$/));
 const displayTextSchema = textSchema(hallLimits.shownCharactersMax);
 
 // From a guest to the host.
@@ -155,6 +158,8 @@ export const hallBroadcastSchemaOf = (content: HallContentSchemas) =>
       rollCall: v.nullable(integerSchema),
       /** The facilitator's instruction to split the room into groups; `null` unless the room is split. */
       groupOrder: v.nullable(groupOrderSchema),
+      /** The parts of the code to prefetch first. The hall has no registry, so only the build's list knows the names. */
+      upcomingCode: v.pipe(v.array(codePartNameSchema), v.maxLength(hallLimits.codePartsMax)),
       writing: writingSchema,
       view: content.view,
       cluster: v.nullable(clusterSchemaOf(content)),

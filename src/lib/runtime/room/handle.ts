@@ -25,7 +25,10 @@ export interface RoomHandle {
   readonly code: string;
   /** A clock whose timers are not throttled while the page is hidden. */
   readonly clock: Clock;
-  readonly platform: Pick<MemberPlatform, 'random' | 'randomBytes' | 'load'>;
+  readonly platform: Pick<
+    MemberPlatform,
+    'clock' | 'random' | 'randomBytes' | 'load' | 'fetchCode'
+  >;
   readonly storage: MemberStorage;
 
   /** The member who opened the room. It never changes, and all authority comes from its key. */

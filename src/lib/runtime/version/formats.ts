@@ -12,7 +12,7 @@ export interface StoredFormat {
 
 export const storedFormats = {
   /** The format of a seat's IndexedDB database, and of the browser storage items whose keys contain the seat's id. */
-  seatDisk: { name: 'seat', version: 13 },
+  seatDisk: { name: 'seat', version: 14 },
   /** A saved run. This version also covers runs within a workshop's file, and the `past` of a script. */
   savedRun: { name: 'saved run', version: 4 },
   transcript: { name: 'transcript', version: 3 },

@@ -79,7 +79,7 @@ class Students {
     await pollUntil(() => scripts.every(({ isVoteConfirmed }) => isVoteConfirmed));
     const allConfirmedMs = performance.now() - startedAt;
     const ballots = await lecture.wall.evaluate(
-      (turn) => [...(synod.screen?.lessons.controller?.ballots.answersIn(turn) ?? [])],
+      (turn) => [...(synod.screen?.lessons?.controller?.ballots.answersIn(turn) ?? [])],
       this.turn,
     );
     const answers = new Map(ballots);

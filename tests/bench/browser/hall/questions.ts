@@ -66,7 +66,7 @@ export async function ask(
     async (choice) => {
       const at = Date.now();
       const plan = { isScored: true, isByName: false, holder: null };
-      await synod.screen?.lessons.controller?.start(choice, plan);
+      await synod.screen?.lessons?.controller?.start(choice, plan);
       return at;
     },
     { agenda, index },
@@ -105,14 +105,17 @@ async function vote({ wall, pages }: LectureTabs, { scripts, phones }: Audience,
   await pollUntil(() => scripts.every(({ isVoteConfirmed }) => isVoteConfirmed));
   const confirmedMs = performance.now() - startedAt;
   for (const page of pages) {
-    await page.waitForFunction((text) => synod.screen?.lessons.view?.question?.text === text, text);
-    await page.evaluate(() => synod.screen?.lessons.answer(0));
+    await page.waitForFunction(
+      (text) => synod.screen?.lessons?.view?.question?.text === text,
+      text,
+    );
+    await page.evaluate(() => synod.screen?.lessons?.answer(0));
   }
   const chosen = [
     ...scripts.map((_, i) => i % answers.length),
     ...[...phones, ...pages].map(() => 0),
   ];
-  const tallied = () => wall.evaluate(() => synod.screen?.lessons.controller?.tally[0] ?? []);
+  const tallied = () => wall.evaluate(() => synod.screen?.lessons?.controller?.tally[0] ?? []);
   let tally = await tallied();
   const deadline = Date.now() + setupTimeoutMs;
   while (sum(tally) < chosen.length && Date.now() < deadline)

@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
   import type { PresenterStatus } from '#features/workshop/lessons/runner/commands.ts';
-  import type { LessonRecord, TopScores, Workshop } from '#features/workshop/lessons/messages.ts';
+  import type { LessonRecord, TopScores } from '#features/workshop/lessons/messages.ts';
+  import { workshopSummaryOf } from '#features/workshop/lessons/summary.ts';
   import PresenterButtons from '#features/workshop/ui/lessons/room/PresenterButtons.svelte';
   import WorkshopSummary from '#features/workshop/ui/lessons/room/WorkshopSummary.svelte';
   import LessonSlide from '#features/workshop/ui/lessons/slide/LessonSlide.svelte';
@@ -25,8 +26,7 @@
 
 {#if 'past' in shown}
   <WorkshopSummary
-    screen={{ session: {}, lessons: shown } as never}
-    workshop={{ isScored: true, topScores: shown.topScores } as Workshop}
+    lessons={{ ...shown, summary: workshopSummaryOf(shown.past, shown.topScores) } as never}
     isWall
     notes={nothing}
     {foot}

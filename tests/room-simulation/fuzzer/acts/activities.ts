@@ -41,7 +41,7 @@ export const activityFuzzActions = {
     return view.header.phase === 'running' && openPrinter(printer, random.pick(printerGuards));
   }),
   'start a lesson': facilitatorFuzzAction(2, ({ screen, view, random, oracle }) => {
-    if (view.split.plan) return false;
+    if (view.split.plan || !screen.lessons) return false;
     const choice = { lesson: random.pick(lessons).id };
     oracle.noteLesson();
     const isScored = random.chance(500);
@@ -56,12 +56,14 @@ export const activityFuzzActions = {
   'lead the lesson': facilitatorFuzzAction(
     8,
     ({ screen: { lessons }, random }) =>
-      lessons.isOn && lessons.controls.dispatch({ type: random.pick(lessonCommands) }),
+      lessons !== null &&
+      lessons.isOn &&
+      lessons.controls.dispatch({ type: random.pick(lessonCommands) }),
   ),
   /** Presses *Next* again and again, and closes each vote. */
   'go through the lesson': {
     ...facilitatorFuzzAction(3, ({ screen: { lessons }, person, room }) => {
-      if (!lessons.isOn) return false;
+      if (!lessons?.isOn) return false;
       const press = (): void => {
         const type = lessons.controls.status?.available.includes('closeVote')
           ? 'closeVote'
@@ -77,7 +79,7 @@ export const activityFuzzActions = {
   'take part in the lesson': screenFuzzAction(
     4,
     ({ screen: { lessons }, random, oracle, person }) => {
-      if (!lessons.view) return false;
+      if (!lessons?.view) return false;
       if (lessons.view.phase !== 'ask') return lessons.press();
       if (lessons.view.question) oracle.script?.noteVote(person, lessons.view.question.turn);
       return lessons.answer(random.between(0, 1));

@@ -155,7 +155,7 @@ export const deviceFuzzActions = {
     ({ person, room }) => person.browser !== room.founder.browser && person.browser.clearData(),
   ),
   'open in a tab': facilitatorFuzzAction(1, ({ room, person, screen, view, random }) => {
-    const isClosed = screen.lessons.isOn || view.header.locked || view.split.plan !== null;
+    const isClosed = screen.lessonsLoader.isOn || view.header.locked || view.split.plan !== null;
     const ticket = demoTickets.find((name) => room.people.every((one) => one.name !== name));
     if (isClosed || person.hasMoved || !ticket || room.people.length >= fuzzPeopleMax) return false;
     const bots = view.seats.filter(({ bot }) => bot !== '');

@@ -41,7 +41,7 @@ async function checkVotes({ room, oracle, person: lecturer }: Omit<FuzzActionCon
   const { script } = oracle;
   const turn = openTurnOn(lecturer);
   if (!script || turn === null) return;
-  const isOpen = () => openTurnOn(lecturer) === turn && lecturer.screen?.lessons.isPresenter;
+  const isOpen = () => openTurnOn(lecturer) === turn && lecturer.screen?.lessons?.isPresenter;
   await collectVotes(script, turn, (person) => {
     const isAsked = isOpen() === true && ballotOn(person)?.turn === turn;
     const areConnected = isConnected(room, person) && isConnected(room, lecturer);

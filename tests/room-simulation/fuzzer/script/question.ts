@@ -27,22 +27,22 @@ const quiz: Agenda = {
 export function askQuestion({ screen }: Person): void {
   const choice = { agenda: quiz, index: 0 };
   const plan = { isScored: true, isByName: true, holder: null };
-  void screen?.lessons.controls.dispatch({ type: 'start', choice, ...plan });
+  void screen?.lessons?.controls.dispatch({ type: 'start', choice, ...plan });
 }
 
 /** The open question on the screen of a voter, and that voter's answer; `null` on any other screen. */
 export function ballotOn({ guest, screen, link }: Person): (OwnAnswer & { turn: number }) | null {
-  const slide = guest ? guest.state.view.lesson : screen?.lessons.view;
+  const slide = guest ? guest.state.view.lesson : screen?.lessons?.view;
   if (slide?.phase !== 'ask' || !slide.question || link.includes('watch')) return null;
   const own = guest
     ? ownAnswer(slide, guest.state.own, guest.state.sent)
-    : screen?.lessons.view?.own;
+    : screen?.lessons?.view?.own;
   return own ? { ...own, turn: slide.question.turn } : null;
 }
 
 /** The turn of the quiz, while it is open on the screen of `lecturer`. */
 export function openTurnOn({ screen }: Person): number | null {
-  const slide = screen?.lessons.view;
+  const slide = screen?.lessons?.view;
   const isOpen = slide?.phase === 'ask' && slide.item?.type === 'question';
   return (isOpen && slide.question?.turn) || null;
 }
@@ -79,7 +79,7 @@ export async function collectVotes(
       if (ballot.chosen === answer) continue;
       script.noteVote(person, turn);
       person.guest?.vote({ turn, answer });
-      person.screen?.lessons.answer(answer);
+      person.screen?.lessons?.answer(answer);
     }
     owed = owed.filter((person) => counted.has(person) || isOwed(person));
     return missing().length === 0;

@@ -154,7 +154,7 @@ export class Script {
 
   /** Answers the open question, also rightly, so that keys get scores. */
   vote(): boolean {
-    const slide = this.room.founder.screen?.lessons.view;
+    const slide = this.room.founder.screen?.lessons?.view;
     const question = slide?.phase === 'ask' ? slide.question : null;
     if (!question) return false;
     const { turn, answers } = question;
@@ -162,7 +162,7 @@ export class Script {
     for (const key of this.#speakers) key.vote({ turn, answer: draw() });
     for (const { guest, screen } of this.tabs) {
       guest?.vote({ turn, answer: draw() });
-      screen?.lessons.answer(draw());
+      screen?.lessons?.answer(draw());
     }
     return true;
   }

@@ -16,8 +16,8 @@ export interface Trace {
 
 /** The two tables that *Results* saves on the screen of a facilitator; `null` on any other. */
 export function exportsOf({ screen }: Person) {
-  const results = screen?.lessons.controller;
-  if (!results) return null;
+  const results = screen?.lessons?.controller;
+  if (!screen?.lessons || !results) return null;
   const nameOf = voterNameLookup(screen.lessons.handle, results.ballots);
   const records = withMentionsResolved(results.records, nameOf);
   const byPerson = csvByPerson(records, results.ballots, nameOf);
@@ -28,6 +28,7 @@ export function exportsOf({ screen }: Person) {
 function lessonDataOn(person: Person): object {
   const { guest, screen } = person;
   if (!screen) return { hall: guest?.state.view };
+  if (!screen.lessons) return {};
   const { view, workshop, past } = screen.lessons;
   const summary = workshop && !view ? { past, topScores: workshop.topScores } : null;
   return { slide: screen.filterText(view), summary, exports: exportsOf(person) };

@@ -107,7 +107,7 @@ test('the switch for the hall’s writes holds through a reload of the wall', ()
 test('a latecomer votes from the hall, keeps the vote through a reload, and sees the result', () =>
   inLobby(async (room, [ana]) => {
     const link = await openHall(room);
-    const { controls } = present(ana.screen).lessons;
+    const { controls } = present(ana.screen?.lessons);
     const choice = { lesson: twoAreLeftLesson.id };
     void controls.dispatch({
       type: 'start',

@@ -89,7 +89,7 @@ test('[T6] in the middle of a lesson, the facilitator blanks the wall, renames a
     async (room, [ana, ben]) => {
       const eve = await admit(room, 'RUDE NAME');
       sessionOf(ana).setWantsSeat(false);
-      const { lessons } = present(ana.screen);
+      const lessons = present(ana.screen?.lessons);
       const choice = { lesson: twoAreLeftLesson.id };
       void lessons.controls.dispatch({
         type: 'start',
@@ -98,9 +98,9 @@ test('[T6] in the middle of a lesson, the facilitator blanks the wall, renames a
         isByName: false,
         holder: null,
       });
-      const phaseOn = ({ screen }: Person) => screen?.lessons.view?.phase;
+      const phaseOn = ({ screen }: Person) => screen?.lessons?.view?.phase;
       await expectOnScreens(room, room.people, phaseOn, 'ask');
-      for (const { screen } of [ben, eve]) screen?.lessons.answer(1);
+      for (const { screen } of [ben, eve]) screen?.lessons?.answer(1);
       await expectOnScreens(room, room.people, phaseOn, 'voted');
       // A new page ignores a press that comes at once.
       await room.pass(1_500);

@@ -17,7 +17,11 @@ import { expectWithin, screenWaitMsMax, waitFor } from './story.ts';
 /** Time for the longest step of a lesson. */
 const stepMsMax = 60_000;
 
-export const roomLessonsOf = ({ screen }: Person) => present(screen).lessons;
+export const roomLessonsOf = ({ screen }: Person) => present(screen?.lessons);
+
+/** Waits until the code of lessons has loaded on this person's screen. */
+export const waitForLessons = (room: SimulatedRoom, person: Person) =>
+  waitFor(room, screenWaitMsMax, () => person.screen?.lessons);
 
 /** The lesson's slide on the screen of a member; `null` on any other screen, such as the summary or a remote. */
 export const slideOn = (person: Person): LessonView | null =>
@@ -58,7 +62,7 @@ export async function tryLecturerCommand(
   lecturer: Person,
   command: LecturerCommand,
 ) {
-  const { controls } = roomLessonsOf(lecturer);
+  const { controls } = await waitForLessons(room, lecturer);
   let outcome: { readonly why: string } | undefined;
   void controls.dispatch(command).then(() => (outcome = controls.ignored ?? { why: '' }));
   return (await waitFor(room, screenWaitMsMax, () => outcome)).why;
@@ -92,7 +96,7 @@ export function waitForNextButton(
   label: string,
 ): Promise<void> {
   const button = () => {
-    const status = lecturer.screen?.lessons.controls.status;
+    const status = lecturer.screen?.lessons?.controls.status;
     return [status?.next, status?.nextRefusal];
   };
   return expectWithin(room, stepMsMax, button, [label, null]);
@@ -117,7 +121,7 @@ export async function pressStepCommand(
   type: StepCommand,
 ): Promise<void> {
   await waitFor(room, screenWaitMsMax, () => {
-    const status = lecturer.screen?.lessons.controls.status;
+    const status = lecturer.screen?.lessons?.controls.status;
     return status?.isSettled && status.available.includes(type);
   });
   await giveLecturerCommand(room, lecturer, { type });
@@ -184,8 +188,8 @@ export async function pairRemote(room: SimulatedRoom, code = offerPairing(room))
     return pairing?.step === 'comparing' && pairing.number;
   });
   void room.facilitatorActions.confirmPairing(number);
-  const { controls } = (await waitFor(room, screenWaitMsMax, () => remote.screen)).lessons;
-  controls.setRemote(true);
-  await waitFor(room, screenWaitMsMax, () => controls.status);
+  const screen = await waitFor(room, screenWaitMsMax, () => remote.screen);
+  screen.seatChoice.setRemote(true);
+  await waitFor(room, screenWaitMsMax, () => screen.lessons?.controls.status);
   return remote;
 }

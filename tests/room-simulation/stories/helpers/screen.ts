@@ -161,7 +161,7 @@ export function traceOn({ screen }: Person, words: string): string | null {
   const { view, timeTravel, lessons, filterText } = present(screen);
   // No picture of the past draws the invitation of that time.
   const past = JSON.stringify(timeTravel.run, (key, value) => (key === 'inviteUrl' ? '' : value));
-  const all = JSON.stringify([view, filterText(lessons.view)]) + past;
+  const all = JSON.stringify([view, filterText(lessons?.view)]) + past;
   const index = all.search(new RegExp(`${words}|${tagMark}`));
   return index < 0 ? null : all.slice(Math.max(0, index - 60), index + 60);
 }

@@ -180,7 +180,7 @@ describe('the generals', () => {
   test('in the lesson, a commander who lies and orders with one press gives two orders', () =>
     inLobby(
       async (room, [ana]) => {
-        const { lessons } = present(ana.screen);
+        const lessons = present(ana.screen?.lessons);
         const choice = { lesson: 'whom-do-you-believe' };
         const start = { choice, isScored: false, isByName: false, holder: null };
         void lessons.controls.dispatch({ type: 'start', ...start });

@@ -15,8 +15,7 @@ import {
 import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
 import { lessonsActivity } from '#features/workshop/activity.ts';
 import { PeerRequests } from '#runtime/room/peer-requests.ts';
-import type { BrowserFlag } from '#runtime/room/seats/member-storage.ts';
-import type { WorkshopController } from './workshop-controller.ts';
+import type { FacilitatorScreen, WorkshopController } from './workshop-controller.ts';
 import { LessonCommandHandler } from './lesson-command-handler.ts';
 import type { WorkshopRoom } from './workshop-room.ts';
 
@@ -30,13 +29,10 @@ export class LessonControls {
   isConnected = $state(false);
   /** Whether the tab of `owner` has left the room, as far as this one can tell. */
   isOwnerGone = $state(false);
-  /** Whether this device shows the remote instead of the lesson. */
-  isRemote = $state(false);
   /** Why the last button press was ignored. Each ignored press creates a new object. */
   ignored = $state.raw<{ readonly why: string } | null>(null);
   readonly #handle: WorkshopRoom;
-  /** Persists `isRemote` for this member in the browser's storage. */
-  readonly #remoteFlag: BrowserFlag;
+  readonly #seatChoice: FacilitatorScreen['seatChoice'];
   readonly #changed: () => void;
   readonly #answers: PeerRequests<number, { readonly refusal: CommandRefusal | null }>;
   #own: {
@@ -49,14 +45,17 @@ export class LessonControls {
   #lastId: number;
 
   /** @param changed a callback that refreshes the screen after the workshop's state has changed */
-  constructor(handle: WorkshopRoom, changed: () => void) {
-    const { clock, storage } = handle.room;
+  constructor(
+    handle: WorkshopRoom,
+    seatChoice: FacilitatorScreen['seatChoice'],
+    changed: () => void,
+  ) {
+    const { clock } = handle.room;
     this.#handle = handle;
+    this.#seatChoice = seatChoice;
     this.#changed = changed;
     this.#answers = new PeerRequests(clock);
     this.#lastId = clock.wallClock();
-    this.#remoteFlag = storage.flag('remote');
-    this.isRemote = this.#remoteFlag.isSet();
   }
 
   /** The facilitator whose tab executes commands: the presenter, or else the founder. */
@@ -70,11 +69,9 @@ export class LessonControls {
     return this.#own?.commandHandler;
   }
 
-  /** Sets whether this device is a remote control. A remote takes no seat, no role and no vote. */
-  setRemote(isRemote: boolean): void {
-    this.isRemote = isRemote;
-    this.#remoteFlag.set(isRemote);
-    if (isRemote) this.#handle.own.setWantsSeat(false);
+  /** Whether this device shows the remote instead of the lesson. */
+  get isRemote(): boolean {
+    return this.#seatChoice.isRemote;
   }
 
   /**

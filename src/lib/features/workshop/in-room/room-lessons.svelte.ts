@@ -6,6 +6,7 @@
 import * as v from 'valibot';
 import { lessonsActivity } from '#features/workshop/activity.ts';
 import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
+import { upcomingCodeOf } from '#features/workshop/lessons/agenda/upcoming-code.ts';
 import { lessonNamed, lessonOf } from '#features/workshop/lessons/content/index.ts';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -15,9 +16,10 @@ import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-ru
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import type { LessonReplica } from '#features/workshop/lessons/participant/lesson-replica.ts';
 import {
+  emptyLessonReport,
+  lessonRepeatMs,
   savedParticipantSchema,
   workshopSchema,
-  type TopScores,
   type LessonMessage,
   type LessonRecord,
   type LessonReport,
@@ -27,7 +29,10 @@ import {
 import { LessonParticipant } from '#features/workshop/lessons/participant/participant.ts';
 import { withKnownScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
 import { workshopSummaryOf } from '#features/workshop/lessons/summary.ts';
-import type { PublicLessonView } from '#features/workshop/lessons/public-view.ts';
+import type {
+  PublicLessonView,
+  WorkshopSummaryView,
+} from '#features/workshop/lessons/public-view.ts';
 import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import { areRolesSecret, withOwnRole } from '#features/workshop/lessons/roles/secret-roles.ts';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
@@ -36,6 +41,7 @@ import type { DiskValue, TabValue } from '#runtime/room/seats/member-storage.ts'
 import { completeLesson } from '#features/workshop/ui/learn/completion.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { WorkshopController, type FacilitatorScreen } from './workshop-controller.ts';
+import { customTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 import { pendingAgenda } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
 import { LessonControls } from './lesson-controls.svelte.ts';
 import { LiveScenePacer } from './live-scene-pacer.ts';
@@ -53,9 +59,8 @@ import {
   type MemberNameLookup,
 } from '#features/workshop/ui/lessons/view.ts';
 
-/** In ms: how often a tab ticks, and how often it repeats a message that has not changed. */
+/** How often a tab ticks, in ms. */
 const tickMs = 200;
-const repeatMs = 2_000;
 /** The tick interval outside lessons, in ms. Only facilitators tick then, so that a remote control can start lessons. */
 const idleTickMs = 1_000;
 /** A member gets the whole workshop at most this often, in ms: a small report must not cause a large answer each time. */
@@ -75,7 +80,6 @@ const noWorkshop: Workshop = {
   isByName: false,
   past: [],
 };
-const noReport: LessonReport = { turn: 0, replica: null, actedBy: null };
 
 /** A workshop, and the presenter that it comes from. */
 const storedWorkshopSchema = v.strictObject({ by: replicaIdSchema, workshop: workshopSchema });
@@ -122,6 +126,8 @@ export class RoomLessons implements LessonActions {
   #stored: StoredWorkshop | null = null;
   #timer: TimerHandle | null = null;
   #tickedAt = 0;
+  /** Whether an order that names the upcoming code is being written. */
+  #isAnnouncing = false;
   #lastSent = { text: '', at: 0 };
   /** When each member was last sent the whole workshop in reply to a report. */
   readonly #answeredAt = new MemberMap<number>();
@@ -133,7 +139,7 @@ export class RoomLessons implements LessonActions {
     this.#storedWorkshop = room.storage.onDisk('lessons', storedWorkshopSchema);
     this.#storedParticipant = room.storage.inTab('lessons', savedParticipantSchema);
     this.#votes = new RoomVotes(handle, (from, vote) => this.controller?.onVote(from, vote));
-    this.controls = new LessonControls(handle, () => this.#tick());
+    this.controls = new LessonControls(handle, screen.seatChoice, () => this.#tick());
     this.#agendaSender = new AgendaSender(room, handle.cipher);
     this.#replica = handle.openReplica({
       onNote: (event) => this.#participant?.note(event),
@@ -170,6 +176,16 @@ export class RoomLessons implements LessonActions {
   get groupsItemStatus(): LessonControls['status'] {
     const { isOwnerGone, status } = this.controls;
     return this.workshop?.run?.item?.type === 'groups' && !isOwnerGone ? status : null;
+  }
+
+  /** What the screens show when the workshop is over. */
+  get summary(): WorkshopSummaryView {
+    return workshopSummaryOf(this.past, this.workshop?.isScored ? this.workshop.topScores : null);
+  }
+
+  /** The title of the lecturer's own agenda; empty without one. */
+  get customTitle(): string {
+    return customTitleOf(this.agenda);
   }
 
   /** The finished lessons, with names, and with the scenes that this tab has seen. */
@@ -290,12 +306,13 @@ export class RoomLessons implements LessonActions {
     if (presenter === null) return this.#idle();
     this.#timer = clock.setTimeout(() => this.#tick(), tickMs);
     // Cap the elapsed time, so that the lesson does not jump ahead after the tab was suspended.
-    const ms = Math.min(repeatMs, clock.now() - this.#tickedAt);
+    const ms = Math.min(lessonRepeatMs, clock.now() - this.#tickedAt);
     this.#tickedAt = clock.now();
     if (this.controller && this.isPresenter) this.#tickPresenter(this.controller, ms);
     const passedMs = room.isFrozen || this.workshop?.earlier ? 0 : ms;
     this.#takePart(presenter, passedMs);
     this.controls.tick(this.controller);
+    this.#announceCode();
     const { answered, voters } = this.#progress;
     const run = this.workshop?.run;
     if (run) this.controls.commandHandler?.recordPage({ run, answered, voters }, passedMs);
@@ -312,9 +329,22 @@ export class RoomLessons implements LessonActions {
     }
     this.agenda = this.controller?.workshop.agenda ?? null;
     this.controls.tick(this.controller);
+    this.#announceCode();
     if (!this.controller || facilitators.length === 1) return;
     this.#timer = clock.setTimeout(() => this.#tick(), idleTickMs);
     if (this.agenda && id === founder) this.#agendaSender.share(this.agenda);
+  }
+
+  /** Tells the room which code the rest of the agenda needs. Only the tab that executes commands does so. */
+  #announceCode(): void {
+    const { room, facilitator, seating } = this.handle;
+    if (!this.controller || this.controls.owner !== room.id || this.#isAnnouncing) return;
+    const { agenda, run } = this.controller.workshop;
+    const items = agenda?.items.slice(run?.place?.index ?? 0) ?? [];
+    const parts = upcomingCodeOf(items, seating.outsideHall() ? 'hall' : 'members');
+    if (!room.roomConfig || isSame(parts, room.roomConfig.upcomingCode)) return;
+    this.#isAnnouncing = true;
+    void facilitator.setUpcomingCode(parts).finally(() => (this.#isAnnouncing = false));
   }
 
   #forget(): void {
@@ -373,7 +403,7 @@ export class RoomLessons implements LessonActions {
     const isHeld = room.roomConfig?.split || this.workshop?.afterSplit;
     if (known && !isHeld) participant?.follow(known, ms);
     if (participant) this.#storedParticipant.save(participant.savedState);
-    this.#report(presenter, participant?.report ?? noReport);
+    this.#report(presenter, participant?.report ?? emptyLessonReport);
 
     const topScores = this.workshop?.isScored ? this.workshop.topScores : null;
     const unnamed = lesson && run && publicLessonView(lesson, run, this.#progress, topScores);
@@ -393,15 +423,15 @@ export class RoomLessons implements LessonActions {
         : null;
     const own = view && role && personalViewOf(role, this.#votes.answerIn(view), this.nameOf);
     this.#show(presenter, view && { ...view, own });
-    if (room.isFacilitator) this.#showHall(view, topScores);
+    if (room.isFacilitator) this.#showHall(view);
   }
 
   /** Shows the hall the lesson or the workshop's summary. `lesson` holds only public data, so no secret role leaks. */
-  #showHall(lesson: PublicLessonView | null, topScores: TopScores | null): void {
+  #showHall(lesson: PublicLessonView | null): void {
     const isOver = this.workshop?.run === null && !lesson;
     this.handle.hall.show({
       lesson,
-      summary: isOver ? workshopSummaryOf(this.past, topScores) : null,
+      summary: isOver ? this.summary : null,
     });
   }
 
@@ -450,7 +480,8 @@ export class RoomLessons implements LessonActions {
 
   #isDue(message: object): boolean {
     const text = JSON.stringify(message);
-    if (text === this.#lastSent.text && this.#tickedAt - this.#lastSent.at < repeatMs) return false;
+    if (text === this.#lastSent.text && this.#tickedAt - this.#lastSent.at < lessonRepeatMs)
+      return false;
     this.#lastSent = { text, at: this.#tickedAt };
     return true;
   }

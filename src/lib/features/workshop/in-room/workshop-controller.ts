@@ -96,7 +96,7 @@ export interface FacilitatorScreen extends LessonClusterControls {
   readonly view: { readonly split: { readonly disabledBecause: string | null } } | null;
   setProblem(problem: string): void;
   /** `noteLecture` is called when the room gets an agenda or a remote. It may turn this tab into a wall. */
-  readonly seatChoice: { noteLecture(): void };
+  readonly seatChoice: { readonly isRemote: boolean; noteLecture(): void };
 }
 
 export class WorkshopController {

@@ -55,7 +55,7 @@ export interface WorkshopRoom {
   readonly seating: LessonSeating;
   readonly facilitator: Pick<
     Facilitator,
-    'setPresenter' | 'gather' | 'split' | 'healGroups' | 'callBack'
+    'setPresenter' | 'setUpcomingCode' | 'gather' | 'split' | 'healGroups' | 'callBack'
   >;
   readonly groups: Pick<CoordinatorHandle, 'drawable' | 'hadGroups' | 'results' | 'isUnderWay'>;
   readonly hall: Pick<

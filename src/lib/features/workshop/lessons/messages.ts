@@ -434,6 +434,11 @@ export const lessonReportSchema = v.strictObject({
   reload: v.exactOptional(v.picklist(['without loss', 'with loss'])),
 });
 export type LessonReport = Of<typeof lessonReportSchema>;
+/** The report of a member that plays no part. It says only that the member is here. */
+export const emptyLessonReport: LessonReport = { turn: 0, replica: null, actedBy: null };
+
+/** How often a tab repeats a report or a state that has not changed, in ms. */
+export const lessonRepeatMs = 2_000;
 
 const { all, facilitators } = allowedSenders;
 

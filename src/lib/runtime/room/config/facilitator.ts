@@ -142,6 +142,11 @@ export class Facilitator {
     return this.#update(() => ({ presenter }));
   }
 
+  /** Tells all tabs which code they will need next, in this order. */
+  setUpcomingCode(upcomingCode: RoomConfig['upcomingCode']): Promise<void> {
+    return this.#update(() => ({ upcomingCode }));
+  }
+
   /** Starts, changes or ends an activity. */
   setActivity<Config>(
     activity: Activity<Config>,

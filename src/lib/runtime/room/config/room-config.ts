@@ -14,7 +14,7 @@ import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { idsSchema, shortDigestSchema } from '#protocols/shared/contract/display/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { defaultSwitchChoice, defaultProtocol } from '#protocols/registry.ts';
+import { defaultSwitchChoice, defaultProtocol, roomProtocolNames } from '#protocols/registry.ts';
 import {
   policyLimits,
   type Delegation,
@@ -47,6 +47,7 @@ import { rollCallOrderSchema } from '../roll-call/messages.ts';
 import { isLieExperiment } from '#runtime/hall/experiment-messages.ts';
 import { groupSplitEntries, type GroupOrder } from '#runtime/hall/group-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
+import type { CodePart } from '#runtime/version/member-files.ts';
 
 /** A freeze ends automatically after this long, in case the facilitator's device dies and cannot end it. */
 export const freezeMsMax = 600_000;
@@ -56,6 +57,8 @@ export const botsMax = 15;
 
 /** How many earlier epochs a room config lists. */
 export const earlierClustersMax = 16;
+
+const codeParts = [...roomProtocolNames, 'lessons'] as const;
 
 const signatureSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{128}$/));
 
@@ -132,6 +135,8 @@ const roomConfigEntries = {
    * lesson may hide the cluster.
    */
   presenter: v.nullable(replicaIdSchema),
+  /** The code that the coming items of the lecturer's agenda need, in their order. Tabs prefetch it first. */
+  upcomingCode: v.pipe(v.array(v.picklist(codeParts)), v.maxLength(codeParts.length)),
   /** Members without a person. `tab`: the member in whose tab the bot runs, and over whose links it is reached. */
   bots: v.pipe(
     v.array(v.strictObject({ id: replicaIdSchema, tab: replicaIdSchema, name: botNameSchema })),
@@ -208,6 +213,7 @@ export function initialRoomConfig(room: string): RoomConfig {
     isOverflowHall: false,
     recorded: true,
     presenter: null,
+    upcomingCode: [],
     activities: {},
     bots: [],
     relayed: false,
@@ -354,6 +360,12 @@ async function rosterKeysProblem(
     if (problem) return `a roster with ${name}: ${problem}`;
   }
   return null;
+}
+
+/** The code that tabs prefetch first, in this order. The groups' protocol leads, even while people still gather. */
+export function codeToPrefetchOf(roomConfig: RoomConfig | null): readonly CodePart[] {
+  const { split, upcomingCode = [] } = roomConfig ?? {};
+  return split ? [...new Set([split.protocol, ...upcomingCode])] : upcomingCode;
 }
 
 /** Extracts the settings that all groups must follow from the big room's config; `null` unless the room is split. */

@@ -8,7 +8,7 @@ import type { ProxyLog } from '../moderation/proxy-log.ts';
 import type { ListedGuest } from './guest-list.ts';
 import type { RoomSession } from '../session.ts';
 import type { ScreenSession } from '../joined-room.ts';
-import { groupOrderOf } from '../config/room-config.ts';
+import { codeToPrefetchOf, groupOrderOf } from '../config/room-config.ts';
 
 /** The hall of this session. It runs until the session's clock is closed. */
 export function createHallHost(
@@ -34,6 +34,7 @@ export function createHallHost(
       memberSince: (id) => members().find((one) => one.id === id && one.hasLinked)?.since ?? null,
       isBlank: () => moderation.rules.blank,
       groupOrder: () => session.roomConfig && groupOrderOf(session.roomConfig),
+      upcomingCode: () => codeToPrefetchOf(session.roomConfig),
       hasLessons: () => session.presenter !== null,
       writing: () => writingIn(session),
       emptyEpoch: () => (session.run?.genesis.carried === null ? session.run.genesis.epoch : null),

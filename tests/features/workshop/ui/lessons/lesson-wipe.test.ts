@@ -11,7 +11,7 @@ import { raft } from '#protocols/raft/protocol.ts';
 import { emptyLessonProgress } from '#features/workshop/lessons/runner/lesson-runner.ts';
 import { initialLessonRun } from '#features/workshop/lessons/runner/run-transitions.ts';
 import { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
-import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
+import type { FacilitatorScreen } from '#features/workshop/in-room/workshop-controller.ts';
 import { workshopRoomOf } from '#app/room/workshop-room.ts';
 import { MemberStorage } from '#runtime/room/seats/member-storage.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
@@ -91,7 +91,10 @@ async function isWiped(
   };
   const controls = new MemberReplicaControls(session as unknown as RoomSession, quiet);
   Object.assign(session, { controls });
-  const screen = { session, applications: { follow: () => undefined } } as unknown as RoomScreen;
+  const screen = {
+    seatChoice: {},
+    applications: { follow: () => undefined },
+  } as unknown as FacilitatorScreen;
   const hall = { listen: () => undefined, show: () => undefined };
   new RoomLessons(
     workshopRoomOf({ session, seat, hall, group: null } as unknown as JoinedRoom),

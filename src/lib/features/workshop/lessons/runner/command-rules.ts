@@ -1,9 +1,10 @@
 /** Decides which lecturer commands are allowed at each moment, so that a double press cannot skip a vote or a result. */
-import type {
-  CommandRefusal,
-  PresenterStatusVersion,
-  LecturerCommand,
-  StepCommand,
+import {
+  isHarmlessStepCommand,
+  type CommandRefusal,
+  type PresenterStatusVersion,
+  type LecturerCommand,
+  type StepCommand,
 } from './commands.ts';
 import type { LessonProgress, LessonRun } from '../messages.ts';
 import {
@@ -99,10 +100,6 @@ export function availableStepCommands({
       return run.item && run.item.type !== 'question' ? [] : ['playAgain'];
   }
 }
-
-/** Whether a command only changes what is shown. Such a command need not wait for `pageDisplayMsMin`. */
-export const isHarmlessStepCommand = (type: StepCommand): boolean =>
-  type === 'back' || type === 'present' || type === 'showAgain';
 
 /** Why the command is refused if its sender saw `senderVersion`; `null` if it is accepted. */
 export function commandRefusalOf(

@@ -32,6 +32,10 @@ const stepCommands = [
 ] as const;
 export type StepCommand = (typeof stepCommands)[number];
 
+/** Whether a command only changes what is shown. Such a command need not wait for `pageDisplayMsMin`. */
+export const isHarmlessStepCommand = (type: StepCommand): boolean =>
+  type === 'back' || type === 'present' || type === 'showAgain';
+
 const commandSchema = v.variant('type', [
   v.strictObject({ type: v.picklist([...stepCommands, 'finish', 'leave']) }),
   v.strictObject({ type: v.literal('setByName'), isByName: v.boolean() }),

@@ -9,6 +9,7 @@
   import PresenterButtons from '#features/workshop/ui/lessons/room/PresenterButtons.svelte';
   import LessonPicker from '#features/workshop/ui/lessons/picker/LessonPicker.svelte';
   import ResultsButton from '#features/workshop/ui/lessons/room/ResultsButton.svelte';
+  import type { LessonsLoader } from '#features/workshop/in-room/lessons-loader.svelte.ts';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
@@ -25,9 +26,11 @@
   /** The remote on a lecturer's phone: notes on top, buttons for one thumb below. The wall's tab is the presenter. */
   interface Props {
     readonly screen: {
-      readonly lessons: RoomLessons;
+      readonly lessonsLoader: LessonsLoader;
       readonly facilitatorActions: FacilitatorActions;
+      readonly seatChoice: { setRemote(isRemote: boolean): void };
     };
+    readonly lessons: RoomLessons;
     readonly header: RoomHeader;
     readonly hall: HallStatus;
     readonly members: readonly LobbyMember[];
@@ -38,8 +41,9 @@
     /** Whether the screen may turn off, because this browser grants no wake lock. */
     readonly maySleep: boolean;
   }
-  const { screen, header, hall, members, split, groups, isWallBlank, maySleep }: Props = $props();
-  const { lessons, facilitatorActions } = $derived(screen);
+  const { screen, lessons, header, hall, members, split, groups, isWallBlank, maySleep }: Props =
+    $props();
+  const { lessonsLoader: loader, facilitatorActions, seatChoice } = $derived(screen);
   const { controls, view, agenda, workshop, handle } = $derived(lessons);
   const { status } = $derived(controls);
   const problem = $derived(header.problem || (status?.problem ?? ''));
@@ -62,7 +66,7 @@
   );
 
   function takePart() {
-    controls.setRemote(false);
+    seatChoice.setRemote(false);
     handle.own.setWantsSeat(true);
   }
 </script>
@@ -140,7 +144,7 @@
         <h2 dir="auto"><Text value={agenda ? agendaTitle(agenda) : 'Agenda'} /></h2>
         {#if agenda}<AgendaJumpList {lessons} {agenda} />{/if}
         <div class="row wrap">
-          <LessonPicker {lessons} {members} quiet={agenda !== null} />
+          <LessonPicker {loader} {members} quiet={agenda !== null} />
           <ResultsButton {lessons} />
         </div>
       </section>
@@ -149,7 +153,7 @@
           This browser may let the screen turn off. After a sleep, the remote connects again.
         </p>
       {/if}
-      <button class="quiet" type="button" onclick={() => controls.setRemote(false)}>
+      <button class="quiet" type="button" onclick={() => seatChoice.setRemote(false)}>
         Show the room instead
       </button>
     {/if}

@@ -5,7 +5,6 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
-  import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
   import SecondDevicePairing from '#ui/panels/people/SecondDevicePairing.svelte';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 
@@ -13,9 +12,9 @@
   interface Props {
     readonly header: RoomHeader;
     readonly actions: Pick<FacilitatorActions, 'offerPairing' | 'confirmPairing' | 'endPairing'>;
-    readonly controls: LessonControls;
+    readonly seatChoice: { setRemote(isRemote: boolean): void };
   }
-  const { header, actions, controls }: Props = $props();
+  const { header, actions, seatChoice }: Props = $props();
   const { isFounder, mayAddDeputy, pairing } = $derived(header.facilitation);
   /** Only a phone may become a remote: it shows the notes, and a larger screen may be on the projector. */
   const phone = new MediaQuery(media.phone);
@@ -38,7 +37,7 @@
     <Icon name="hand" />Lead from your phone
   </button>
 {:else if header.facilitator && phone.current}
-  <button type="button" onclick={() => controls.setRemote(true)}>
+  <button type="button" onclick={() => seatChoice.setRemote(true)}>
     <Icon name="hand" />Use as a remote
   </button>
 {/if}

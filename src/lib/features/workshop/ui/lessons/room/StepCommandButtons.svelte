@@ -1,6 +1,9 @@
 <script lang="ts">
-  import type { PresenterStatus, StepCommand } from '#features/workshop/lessons/runner/commands.ts';
-  import { isHarmlessStepCommand } from '#features/workshop/lessons/runner/command-rules.ts';
+  import {
+    isHarmlessStepCommand,
+    type PresenterStatus,
+    type StepCommand,
+  } from '#features/workshop/lessons/runner/commands.ts';
   import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';

@@ -1,7 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Workshop } from '#features/workshop/lessons/messages.ts';
-  import { workshopSummaryOf } from '#features/workshop/lessons/summary.ts';
   import { SaveRunTask } from '#ui/screens/saved-run/save-run-task.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
@@ -10,12 +8,11 @@
 
   /** The end of a workshop: its counts and verdicts, and a button to save its file. On a wall, that button is under *Results*. */
   interface Props extends Record<'notes' | 'foot', Snippet> {
-    readonly screen: { readonly lessons: RoomLessons };
-    readonly workshop: Workshop;
+    readonly lessons: RoomLessons;
     readonly isWall: boolean;
   }
-  const { screen, workshop, isWall, notes, foot }: Props = $props();
-  const { past, handle } = $derived(screen.lessons);
+  const { lessons, isWall, notes, foot }: Props = $props();
+  const { summary, past, handle } = $derived(lessons);
   const saving = new SaveRunTask('Saved.');
   const recordings = $derived(handle.room.isFacilitator ? 'the recording' : 'your own recording');
 
@@ -24,17 +21,14 @@
     else
       void saving.run(async (progress) => {
         const { saveWorkshop } = await import('#features/workshop/ui/results/save.ts');
-        return saveWorkshop(handle, screen.lessons.pastWithScenes, progress);
+        return saveWorkshop(handle, lessons.pastWithScenes, progress);
       });
   }
 </script>
 
 <SlideLayout {isWall} {notes} {foot}>
   {#snippet head()}<h1>What we found out</h1>{/snippet}
-  <Verdicts
-    summary={workshopSummaryOf(past, workshop.isScored ? workshop.topScores : null)}
-    {isWall}
-  />
+  <Verdicts {summary} {isWall} />
   {#snippet caption()}
     {#if isWall}
       <h2>What surprised you?</h2>

@@ -5,7 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { brotliOf } from '#cli/setup/compress.mjs';
 import { listFilesUnder } from '#cli/setup/files.mjs';
-import { nonEmpty } from '../../setup/present.ts';
+import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import type { MemberFiles } from '#runtime/version/member-files.ts';
+import { nonEmpty, present } from '../../setup/present.ts';
 import { measurePageLoad } from '../helpers/first-screen.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { listWorkerFiles, startFilesOf, staticImportsOf } from '../helpers/worker-files.ts';
@@ -74,5 +76,19 @@ test(
   () => {
     const imported = new Set(listWorkerFiles().flatMap(staticImportsOf));
     expect(nonEmpty([...imported]).filter((file) => file.includes('.worker'))).toEqual([]);
+  },
+);
+
+test(
+  'the texts and the runner of lessons are only in the part that loads for a lesson',
+  inCi,
+  () => {
+    const built = listFilesUnder('build/_app/immutable');
+    const list = present(built.find((file) => file.includes('/member-files.')));
+    const { lessons } = JSON.parse(readFileSync(list, 'utf8')) as MemberFiles;
+    // That part leaves out every file that a guest of the hall or a member has loaded already.
+    const code = lessons.map((path) => readFileSync(`build/${path}`, 'utf8')).join('');
+    for (const text of [twoAreLeftLesson.goal, 'The step has waited too long for'])
+      expect(code.includes(text), text).toBe(true);
   },
 );

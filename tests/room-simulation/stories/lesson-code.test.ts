@@ -66,7 +66,7 @@ describe('loading', () => {
     inClass(async (room, [wall, ben, cleo]) => {
       void room.facilitatorActions.start();
       await expectOnScreens(room, [ben, cleo], screenOn, 'room');
-      await splitIntoGroups(room, 'raft', [2]);
+      await splitIntoGroups(room, 'raft', [1, 1]);
       await room.pass(10_000);
       expect([wall, ben, cleo].map(hasLessons)).toEqual([true, false, false]);
     }));
@@ -75,7 +75,7 @@ describe('loading', () => {
     SimulatedRoom.play(1, async (room) => {
       const ana = await pressRun(room, 'raft', ['blocked', 'blocked']);
       await waitFor(room, screenWaitMsMax, () => ana.view?.store.entries.length);
-      expect(ana.screen?.lessons).toBeNull();
+      expect(present(ana.screen).lessons !== null).toBe(false);
       await waitForLessons(room, ana);
     }));
 
@@ -101,7 +101,7 @@ describe('loading', () => {
       await skipVote(room, wall);
       await room.pass(12_000);
       const { turn, phase, progress } = present(slideOn(wall));
-      expect([ben.screen?.lessons, phase, progress.gone]).toEqual([null, 'setup', []]);
+      expect([hasLessons(ben), phase, progress.gone]).toEqual([false, 'setup', []]);
       const result = await waitForResult(room, ben, 0);
       expect(result).toMatchObject({ turn, isUnexpected: false, warning: '' });
     }));
@@ -116,7 +116,7 @@ describe('loading', () => {
       ben.browser.code.isUnreachable = false;
       await castVote(room, ben, right);
       expect(loadingOn(ben)).toEqual(['lesson', false]);
-      expect(ben.tab.page).toBe(page);
+      expect(ben.tab.page === page).toBe(true);
     }));
 
   test('a phone and the wall reload in the middle of a lesson, and their code comes late', () =>
@@ -164,14 +164,9 @@ describe('an agenda', () => {
       await expectOnScreens(room, [ben], upcomingOn, ['lessons', 'zab', 'pbft', 'raft']);
       ben.browser.code.refusesPrefetch = false;
       await waitFor(room, 120_000, () => ben.browser.code.has('all'));
-      expect([...ben.browser.code.cached]).toEqual([
-        'page',
-        'lessons',
-        'zab',
-        'pbft',
-        'raft',
-        'vr',
-      ]);
+      // The lobby has already fetched its own protocol.
+      const order = ['page', 'raft', 'lessons', 'zab', 'pbft', 'vr'];
+      expect([...ben.browser.code.cached]).toEqual(order);
       await startLesson(room, wall, { agenda, index: 3 });
       await expectOnScreens(room, [ben], upcomingOn, ['lessons', 'raft']);
     }));

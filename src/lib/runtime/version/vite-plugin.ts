@@ -33,7 +33,7 @@ type Chunk = ReturnType<typeof outlineOf>;
 const hallModules = [/\/pages\/EnterRoom\.svelte$/, /\/shell\/app\.svelte\.ts$/];
 const pageModules = [/\/room\/member-bundle\.ts$/];
 const workerModules = [/\/clock\.worker\.ts$/, /\/client\.worker\.ts$/, /\/replica\.worker\.ts$/];
-const lessonModules: readonly RegExp[] = [];
+const lessonModules = [/\/room\/open-lessons\.ts$/, /\/picker\/LessonChoices\.svelte$/];
 const signingModules = [/\/replica-signing\.ts$/, /\/libsodium-wrappers\//];
 const blsModules = [/\/epoch-shares\.ts$/];
 

@@ -32,7 +32,8 @@ export class LessonsLoader {
   readonly #closed = new AbortController();
   readonly #stops: (() => void)[];
   #hasBegun = false;
-  #demoTimer: TimerHandle | null = null;
+  /** The timer after which a facilitator loads the code, although no lesson runs. */
+  #timer: TimerHandle | null = null;
   /** Stops the reports that stand in for those of the lessons; `null` while none are sent. */
   #stopReports: (() => void) | null = null;
   /** The version of the workshop that the presenter has last announced. */
@@ -60,22 +61,24 @@ export class LessonsLoader {
   close(): void {
     this.#closed.abort();
     for (const stop of this.#stops) stop();
-    if (this.#demoTimer !== null) this.#room.clock.clear(this.#demoTimer);
+    if (this.#timer !== null) this.#room.clock.clear(this.#timer);
     this.#stopReports?.();
     this.lessons?.close();
   }
 
   #followConfig(): void {
-    const { presenter, isFacilitator, roomConfig, facilitators, clock } = this.#room;
-    const { isGroup, isDemo } = this.#options;
-    if (isGroup) return;
+    const { presenter, isFacilitator, roomConfig, clock } = this.#room;
+    if (this.#options.isGroup) return;
     this.isOn = presenter !== null;
     this.#reportWhileAwaited();
-    const isNeededNow = isFacilitator
-      ? this.isOn || facilitators.length > 1 || !isDemo()
-      : this.isOn && !roomConfig?.split;
-    if (isNeededNow) this.load();
-    else if (isFacilitator) this.#demoTimer ??= clock.setTimeout(() => this.load(), demoDelayMs);
+    if (this.isOn && (isFacilitator || !roomConfig?.split)) this.load();
+    // The tab marks a new room as a demo only after this screen exists, so ask in a later task.
+    else if (isFacilitator) this.#timer ??= clock.setTimeout(() => this.#loadToLead(), 0);
+  }
+
+  #loadToLead(): void {
+    if (!this.#options.isDemo()) return this.load();
+    this.#timer = this.#room.clock.setTimeout(() => this.load(), demoDelayMs);
   }
 
   async #loadUntilDone(): Promise<void> {

@@ -6,6 +6,7 @@ import type { HallContent, HallContentSchemas } from '#runtime/hall/content.ts';
 import { HallGuest } from '#runtime/hall/guest.ts';
 import { linksSurviveSleepMs } from '#runtime/tab/lifecycle.ts';
 import type { CodeDemand } from '#runtime/version/code-schedule.ts';
+import type { CodePart } from '#runtime/version/member-files.ts';
 import type { MemberEntryEvent, RoomEntryOptions } from './room-entry.ts';
 import { saveRoomRecord, loadRoomRecord } from './room-record.ts';
 import { SignalingClient, type SignalingEvent } from './signaling-client.ts';
@@ -83,9 +84,11 @@ export class HallEntry<View extends HallContent> {
   /** `null` for a screen that only watches. Votes can be sent and retried only during a question, so they go first. */
   get codeDemand(): CodeDemand | null {
     if (!this.#options.wantsSeat) return null;
-    const { people, view, isHostReachable } = this.#guest.state;
+    const { people, view, isHostReachable, upcomingCode } = this.#guest.state;
     const isLinkBusy = view.lesson?.phase === 'ask' || !isHostReachable;
-    return { people, isLinkBusy, upcoming: ['page', 'workers'] };
+    // A download skips the names that the build does not have.
+    const told = upcomingCode as readonly CodePart[];
+    return { people, isLinkBusy, upcoming: ['page', 'workers', ...told] };
   }
 
   /** Enters the hall. A guest who was there before comes back, even if the server does not know the room yet. */

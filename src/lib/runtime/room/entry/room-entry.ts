@@ -28,6 +28,7 @@ import { watchCalls } from './promote-guests.ts';
 import { loadRoomRecord, saveRoomRecord, type RoomRecord } from './room-record.ts';
 import type { RoomConfigUpdate } from '../config/config-store.ts';
 import { Facilitator } from '../config/facilitator.ts';
+import { codeToPrefetchOf } from '../config/room-config.ts';
 import { roomCodeOf, type Rendezvous } from './rendezvous.ts';
 import { openConnectedMember } from '../connected-member.ts';
 import type { TabLagReport } from '../messages.ts';
@@ -189,7 +190,8 @@ export class RoomEntry {
       ? run.machine?.state.condition === 'starting' ||
         this.#options.platform.clock.now() < run.enteredAt + epochStartMs
       : !this.#handle || this.#options.group !== null;
-    return { people: this.#present.size, isLinkBusy: isStarting, upcoming: [] };
+    const upcoming = codeToPrefetchOf(this.#handle?.session.roomConfig ?? null);
+    return { people: this.#present.size, isLinkBusy: isStarting, upcoming };
   }
 
   /** Enters the room. A seat that was in it before comes back, even if the server no longer knows the room. */

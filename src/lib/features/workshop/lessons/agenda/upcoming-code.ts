@@ -1,11 +1,13 @@
 /** Which code the phones of a room will need for the items of an agenda. */
 import { protocolNames } from '#protocols/registry.ts';
 import { experiments } from '#runtime/hall/experiment-messages.ts';
-import type { CodePart } from '#runtime/version/member-files.ts';
+import type { RoomConfig } from '#runtime/room/config/room-config.ts';
 import { lessonNamed } from '../content/index.ts';
 import type { AgendaItem } from './agenda.ts';
 
-function codeOf(item: AgendaItem): readonly CodePart[] {
+type UpcomingCode = RoomConfig['upcomingCode'];
+
+function codeOf(item: AgendaItem): UpcomingCode {
   if (item.type === 'groups') {
     const { protocol } = item.experiment ? experiments[item.experiment] : item;
     return protocolNames.filter((name) => name === protocol);
@@ -25,7 +27,7 @@ function codeOf(item: AgendaItem): readonly CodePart[] {
 export function upcomingCodeOf(
   items: readonly AgendaItem[],
   audience: 'members' | 'hall',
-): CodePart[] {
-  const forSlides: CodePart[] = audience === 'members' && items.length > 0 ? ['lessons'] : [];
+): UpcomingCode {
+  const forSlides: UpcomingCode = audience === 'members' && items.length > 0 ? ['lessons'] : [];
   return [...new Set([...forSlides, ...items.flatMap(codeOf)])];
 }

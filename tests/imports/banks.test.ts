@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { importsReachableFrom } from '../setup/reachable-imports.ts';
 
-test('a room loads only the schemas of two banks, and what their lessons draw', () => {
+test('a room loads only the schemas of two banks, and what draws their panel', () => {
   const loaded = importsReachableFrom('src/lib/app/room/member-bundle.ts', 'at once');
   expect(loaded.filter((path) => path.includes('/features/banks/')).sort()).toEqual([
     'src/lib/features/banks/activity.ts',
@@ -14,6 +14,5 @@ test('a room loads only the schemas of two banks, and what their lessons draw', 
     'src/lib/features/banks/ui/glossary.ts',
     'src/lib/features/banks/ui/panel-layout.ts',
     'src/lib/features/banks/ui/panel-ui.ts',
-    'src/lib/features/banks/ui/panels.ts',
   ]);
 });

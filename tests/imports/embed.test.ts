@@ -34,7 +34,9 @@ test('the code for entering the hall has no protocol, no lesson and no code of m
     'src/lib/runtime/mesh/webrtc/simple-peer-channel.ts',
     'src/lib/runtime/host/crypto/bls.ts',
   ];
-  const members = importsReachableFrom('src/lib/app/room/member-bundle.ts', 'at once');
+  const members = ['member-bundle', 'open-lessons'].flatMap((name) =>
+    importsReachableFrom(`src/lib/app/room/${name}.ts`, 'at once'),
+  );
   expect(members).toEqual(expect.arrayContaining(heavy));
   const hall = [
     'src/lib/app/pages/EnterRoom.svelte',

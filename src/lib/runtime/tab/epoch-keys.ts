@@ -5,11 +5,7 @@ import { utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { SigningDomain } from '#protocols/shared/kit/signatures/signed.ts';
-import {
-  createEpochSigner,
-  EpochVerifier,
-  createSigningKey,
-} from '#runtime/host/crypto/signatures.ts';
+import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
 import type { Signer } from '#runtime/host/crypto/signer.ts';
 import type { EpochConfig } from './worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
@@ -26,6 +22,7 @@ const loadShares = ({ deal, shareKeys }: EpochConfig, { load }: Platform) =>
 
 export interface EpochSignerOptions {
   readonly self: MemberId;
+  readonly publicKey: Uint8Array;
   readonly secretKey: Uint8Array;
   readonly epoch: EpochConfig;
   /** The verifier of the same replica. */
@@ -37,8 +34,8 @@ export async function signerForEpoch(
   options: EpochSignerOptions,
   platform: Platform,
 ): Promise<Signer> {
-  const { self, secretKey, epoch, verifier = null } = options;
-  const holder = await createSigningKey(self, secretKey, platform.crypto);
+  const { self, publicKey, secretKey, epoch, verifier = null } = options;
+  const holder = { self, publicKey, sign: await platform.crypto.createSign(secretKey) };
   const share = (await loadShares(epoch, platform))?.shareSignerOf(epoch, self, secretKey);
   return createEpochSigner(
     { ...holder, ...(share && { share }) },

@@ -6,7 +6,7 @@ import { lessonsActivity } from '#features/workshop/activity.ts';
 import { emptyLessonReport, lessonRepeatMs } from '#features/workshop/lessons/messages.ts';
 import { repeatOnClock, type TimerHandle } from '#runtime/platform/clock.ts';
 import type { RoomHandle } from '#runtime/room/handle.ts';
-import { refetchCode } from '#runtime/version/code-schedule.ts';
+import { refetchCode } from '#runtime/platform/code-schedule.ts';
 import type { RoomLessons } from './room-lessons.svelte.ts';
 
 /** The facilitator of a demo loads the lessons this late, in ms, so that they do not delay the first commit. */

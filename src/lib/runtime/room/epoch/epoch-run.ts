@@ -19,7 +19,7 @@ import type { ClientLoadOptions } from '#runtime/tab/client/load.ts';
 import type { ManualStep, WaitingInput } from '#runtime/tab/replica/waiting-input.ts';
 import type { EpochConfig, ClientLoadReport } from '#runtime/tab/worker-messages.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
-import { refetchCode } from '#runtime/version/code-schedule.ts';
+import { refetchCode } from '#runtime/platform/code-schedule.ts';
 import { epochSettingOf, protocolVersionProblem, type Genesis } from './genesis.ts';
 import type { RoomFiles } from '../files/room-files.ts';
 import { LostWriteTracker } from '../seats/lost-writes.ts';
@@ -110,8 +110,12 @@ export class EpochRun {
     this.lostWrites = new LostWriteTracker(seat, this.setting.cluster, () => {
       if (!this.#over.signal.aborted) emit({ type: 'lostWrites' });
     });
-    const { id: self, secretKey } = seat.identity;
-    this.#client = new ClientMachine(platform, { self, secretKey, epoch: this.setting }, emit);
+    const { id: self, publicKey, secretKey } = seat.identity;
+    this.#client = new ClientMachine(
+      platform,
+      { self, publicKey, secretKey, epoch: this.setting },
+      emit,
+    );
   }
 
   /** Whether this tab's replica is a member of the cluster, voter or learner. */
@@ -150,11 +154,11 @@ export class EpochRun {
     const [state] = await Promise.all([base(this.#over.signal), this.lostWrites.load()]);
     clock.clear(late);
     if (this.#over.signal.aborted) return;
-    const { id: self, secretKey } = this.#seat.identity;
+    const { id: self, publicKey, secretKey } = this.#seat.identity;
     this.#base = state;
     this.machine = new ReplicaMachine(
       this.#platform,
-      { self, secretKey, epoch: this.setting, base: state },
+      { self, publicKey, secretKey, epoch: this.setting, base: state },
       (event) => this.#onMachineEvent(event),
     );
     this.machine.setFrozen(this.#frozen);

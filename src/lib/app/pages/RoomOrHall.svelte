@@ -48,7 +48,7 @@
     if (!mustStayAwake) return 'none';
     // The tabs of a demo share one device, so the founder's video is enough, until a lesson may make another the wall.
     const [person] = app.screens.all;
-    if (!person?.view?.header.isDemo || person.lessons.isOn) return 'lock or video';
+    if (!person?.view?.header.isDemo || person.lessonsLoader.isOn) return 'lock or video';
     return person.session.id === person.session.founder ? 'lock or video' : 'lock';
   });
   $effect(() => {

@@ -37,10 +37,10 @@
   const mustStayAwake = $derived.by(() => {
     if (groups) return true;
     if (!screen) return false;
-    const { lessons, view } = screen;
+    const { lessonsLoader, seatChoice, view } = screen;
     return (
-      lessons.isOn ||
-      lessons.controls.isRemote ||
+      lessonsLoader.isOn ||
+      seatChoice.isRemote ||
       (view?.header.phase === 'running' && view.header.seated)
     );
   });
@@ -48,7 +48,7 @@
     if (!mustStayAwake) return 'none';
     // The tabs of a demo share one device, so the founder's video is enough, until a lesson may make another the wall.
     const [person] = app.screens.all;
-    if (!person?.view?.header.isDemo || person.lessons.isOn) return 'lock or video';
+    if (!person?.view?.header.isDemo || person.lessonsLoader.isOn) return 'lock or video';
     return person.session.id === person.session.founder ? 'lock or video' : 'lock';
   });
   $effect(() => {

@@ -155,7 +155,7 @@ export class RoomScreen {
     this.#inviteHash = inviteHash;
     this.seatChoice = new SeatChoice(handle);
     this.timeTravel = new TimeTravel({
-      run: () => this.filterText(this.#history.run),
+      run: () => this.#history.filteredBy(this.filterText),
       broadcast: (order) => this.session.broadcast(order),
       pageClock: this.#platform.clock,
     });
@@ -187,7 +187,7 @@ export class RoomScreen {
     this.#redraw = new RedrawScheduler(
       this.#platform,
       () => this.#publish(),
-      () => !this.#isIdle(this.#picture()),
+      () => !this.#isIdle(this.#stage().picture),
       idleMs,
     );
     this.reach = new ReplicaReach({
@@ -204,7 +204,7 @@ export class RoomScreen {
     this.session.reporter.forget();
     this.#stop.push(
       publishClusterToHall(handle, () => ({
-        ...this.#filter()(this.#picture()),
+        ...this.#filter()(this.#stage().picture),
         activityScene: this.runningActivity?.instance?.hallScene?.() ?? null,
         people: this.peopleDirectory,
       })),
@@ -483,16 +483,15 @@ export class RoomScreen {
     flushSync();
   }
 
-  /** Builds a snapshot of all that this screen knows now, and stores it in the history for time travel. */
-  #picture(): Omit<RoomView, 'suggestion'> {
+  /** Builds what a hidden screen needs too, and stores its picture in the history for time travel. */
+  #stage() {
     const { session } = this;
     const now = this.#platform.clock.now();
     session.traceReceiver.want(this.#showsAllSteps || this.#isInspecting ? 'full' : 'brief');
     this.#advance(now);
     const seatTrackers = this.#seatTrackers;
     const seats = this.#seats(now);
-    const docked = seats.find(({ id }) => id === this.reach.docked);
-    const { facilitator, group, bots } = this.#handle;
+    const { facilitator, group } = this.#handle;
     // The first member of a group signs the group's epochs, but does not get a facilitator's controls.
     const mayOrder = facilitator.isOpen && !group;
     const signaling = withServerLoss(this.#signaling, this.#handle);
@@ -514,17 +513,37 @@ export class RoomScreen {
       isDemo: this.#isDemo(),
     };
     const { forensics = null, lie = null } = this.#lies?.at(now, seats, this.reach) ?? {};
-    const liar = forensics?.liar ?? null;
-    const view = {
+    const present = {
       header,
-      hall,
       seats,
       flights: this.#cluster?.flights.at(now) ?? [],
       events: this.#eventLog.lines,
-      steps: this.#cluster?.steps ?? null,
-      isPastCoarse: Boolean(session.run?.membership.isLarge) && !this.#showsAllSteps,
       commands: this.#commands.lines,
       store: storeViewOf(session, this.#cluster?.store ?? null),
+      convictions: forensics?.convictions ?? [],
+      lie,
+      isForked: Boolean(forensics?.fork),
+    };
+    const picture = this.#history.keep(present, now, seatTrackers.sent);
+    const slowWrite = this.#slowWrite.update(picture, now);
+    const counts = this.#measurements.counts(seatTrackers, seats.length, now);
+    return { picture, slowWrite, counts, forensics, hall, seatPlan, guests, mayOrder };
+  }
+
+  /** Builds a snapshot of all that this screen knows now. */
+  #picture(): Omit<RoomView, 'suggestion'> {
+    const { session } = this;
+    const { picture, mayOrder, ...stage } = this.#stage();
+    const { header, seats } = picture;
+    const seatTrackers = this.#seatTrackers;
+    const docked = seats.find(({ id }) => id === this.reach.docked);
+    const liar = stage.forensics?.liar ?? null;
+    return {
+      ...picture,
+      ...stage,
+      events: this.#eventLog.lines,
+      steps: this.#cluster?.steps ?? null,
+      isPastCoarse: Boolean(session.run?.membership.isLarge) && !this.#showsAllSteps,
       pendingSteps: pendingStepsInRoom(session, this.#commands.lines),
       replica: replicaPanelViewInRoom(session, seatTrackers.of(session.id), {
         header,
@@ -537,23 +556,18 @@ export class RoomScreen {
       faults: seatTrackers.of(session.id).faults,
       members: lobbyMembersOf(session),
       people: peopleViewOf(session),
-      counts: this.#measurements.counts(seatTrackers, seats.length, now),
       linearizability: this.#measurements.linearizability,
-      forensics,
-      convictions: forensics?.convictions ?? [],
-      lie,
-      isForked: Boolean(forensics?.fork),
       files: session.files.state,
       vitals: tabHealthOf(session, seatTrackers, this.#storage),
-      seatPlan,
       door: doorViewOf(this.#handle),
       rollCall: rollCallViewOf(this.#handle),
       split: roomSplitViewOf(this.#handle, this.#signaling),
-      guests,
-      ...botSeatsOf(session, seats, mayOrder && !seatsNewcomers(session) ? bots : null),
+      ...botSeatsOf(
+        session,
+        seats,
+        mayOrder && !seatsNewcomers(session) ? this.#handle.bots : null,
+      ),
     };
-    this.#history.keep(view, now, seatTrackers.sent);
-    return { ...view, slowWrite: this.#slowWrite.update(view, now) };
   }
 
   #seats(now: number): readonly SeatView[] {
@@ -565,16 +579,18 @@ export class RoomScreen {
   /** The card of this member's replica, for the dock of another screen; `null` without a seat. */
   #card(): ReplicaCard | null {
     const { session } = this;
-    const { header, seats, faults, forensics } = this.#picture();
+    const { picture, forensics } = this.#stage();
+    const { header, seats } = picture;
+    const tracker = this.#seatTrackers.of(session.id);
     const context = {
       header,
       seats,
       liar: forensics?.liar ?? null,
       name: memberNameTag(session.id),
     };
-    const replica = replicaPanelViewInRoom(session, this.#seatTrackers.of(session.id), context);
+    const replica = replicaPanelViewInRoom(session, tracker, context);
     const toldLies = this.#lies?.told ?? [];
-    return replica && forensics && { seats, faults, replica, forensics, toldLies };
+    return replica && forensics && { seats, faults: tracker.faults, replica, forensics, toldLies };
   }
 
   get #cluster(): ClusterTracker | undefined {

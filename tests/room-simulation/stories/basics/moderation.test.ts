@@ -1,6 +1,7 @@
 /** A facilitator takes rude names and values off all screens (T6). */
 import { expect, test } from 'vitest';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
 import { present } from '../../../setup/present.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
@@ -83,6 +84,32 @@ test('[T6] no screen keeps the name or the values of a removed guest', () =>
     },
     { people: plainDevices(2) },
   ));
+
+test('[T6] hiding, showing, renaming and removing reach the next drawing, also of a screen that looks back', () =>
+  inRoom(async (room, [ana, ben, cleo]) => {
+    await runCommand(room, cleo, 'put lunch = RUDE');
+    await expectOnScreens(room, room.people, storeOn, { lunch: 'RUDE' });
+    const { timeTravel, session } = present(ben.screen);
+    timeTravel.openBar();
+    const actions = room.facilitatorActions;
+    const expectAfter = async (order: Promise<unknown>, word: string, isNamed: boolean) => {
+      void order;
+      const { rules } = session.moderation;
+      await waitFor(room, screenWaitMsMax, () => session.moderation.rules !== rules);
+      await room.pass(redrawDelayMsMax);
+      for (const { seats, store } of [viewOf(ana), viewOf(ben), present(timeTravel.picture)]) {
+        expect(store.entries[0]?.value).toBe(word);
+        expect(seats[0]?.summary?.lastWrite?.value).toBe(word);
+        expect(seats.some(({ name }) => name === 'Cleo')).toBe(isNamed);
+      }
+    };
+    const rows = present(ana.screen).filterText(actions.written());
+    const { fingerprints } = present(rows.find(({ text }) => text === 'RUDE'));
+    await expectAfter(actions.hide(fingerprints, true), '(hidden)', true);
+    await expectAfter(actions.hide(fingerprints, false), 'RUDE', true);
+    await expectAfter(actions.drawName(sessionOf(cleo).id), 'RUDE', false);
+    await expectAfter(actions.remove(sessionOf(cleo).id), '(hidden)', false);
+  }));
 
 test('[T6] in the middle of a lesson, the facilitator blanks the wall, renames a guest and draws all names', () =>
   inLobby(

@@ -38,7 +38,22 @@ afterEach(() => {
 test('without changes it is idle, until the next change', () => {
   expect(drawn()).toBe(2);
   redraw.soon();
-  expect(drawn()).toBe(1 + 8);
+  expect(drawn()).toBe(8);
+});
+
+test('a screen that changes often enough is not drawn periodically as well', () => {
+  drawings = 0;
+  for (let change = 0; change < 10; change++) {
+    redraw.soon();
+    vi.advanceTimersByTime(1_500);
+  }
+  expect(drawings).toBe(10);
+});
+
+test('a drawing after the end starts no timer', () => {
+  redraw.close();
+  redraw.now();
+  expect(vi.getTimerCount()).toBe(0);
 });
 
 test('it is not idle while the picture changes with time, as when a seat falls silent', () => {

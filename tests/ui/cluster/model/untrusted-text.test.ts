@@ -155,6 +155,14 @@ describe('a removal', () => {
     expect(filter()(lines[1])).toBe('put dinner = stew');
   });
 
+  test('shows a text as soon as its writer is known, also in a part of the view that has not changed', () => {
+    room.remove(eve);
+    const view = { store: [{ value: freeTextTag('stew') }] };
+    expect(filter()(view)).toEqual({ store: [{ value: '(hidden)' }] });
+    logged(ben, put('dinner', 'stew'));
+    expect(filter()(view)).toEqual({ store: [{ value: 'stew' }] });
+  });
+
   test('[T6] hides what a seat wrote under a key that never entered the room', () => {
     const lines = [logged(r(9), put('RUDE', 'RUDE')), logged(ben, put('dinner', 'stew'))];
     room.remove(eve);

@@ -33,7 +33,7 @@ function seatsOf(copies: readonly (string | Copy)[]): readonly SeatView[] {
 
 /** The ring of a laptop, or of a phone. */
 function ringOf(seats: readonly SeatView[], size = { width: 1_300, height: 420 }) {
-  const ring = Object.assign(new RingState(() => ({ seats, partition: null })), size, { em: 12 });
+  const ring = Object.assign(new RingState({ seats: () => seats }), size, { em: 12 });
   const radius = ring.layout.radius / ring.em;
   const contextOf = ({ id }: SeatView) => ({ ...ring.lookOf(id), screen, radius, quorum: 2 });
   return {
@@ -79,7 +79,7 @@ test('while a write plays, only a replica that holds it and has not executed it 
     { word: 'pizza', has: { log } },
     { word: 'soup', has: { log, commitIndex: 6 } },
   ]);
-  const ring = new RingState(() => ({ seats, partition: null, dotValue: 'soup' }));
+  const ring = new RingState({ seats: () => seats, dotValue: () => 'soup' });
   const looks = seats.map((seat) =>
     replicaLookOf(seat, { ...ring.lookOf(seat.id), screen, radius: 3 }),
   );

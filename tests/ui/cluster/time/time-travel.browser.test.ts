@@ -16,7 +16,10 @@ test('learns that an entry was removed later, without moving', () => {
     history.keep({ ...busyRoomPicture(1), seats: [seatFixture(0, { summary })] }, at, {});
   };
   draw(1, 1);
-  const timeTravel = new TimeTravel({ run: () => history.run, broadcast: () => undefined });
+  const timeTravel = new TimeTravel({
+    run: () => history.filteredBy((data) => data),
+    broadcast: () => undefined,
+  });
   timeTravel.show(1);
   expect(timeTravel.picture?.removed.get(testMemberId(0))).toEqual(new Map());
   draw(2, 501);

@@ -13,13 +13,15 @@ import { busyRoomPicture, pictureIntervalMs } from '../../cluster/time/busy-room
 import { present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/suite-size.ts';
 
+const unfiltered = <T>(data: T): T => data;
+
 /** What is left after so many minutes. */
 function runOf(minutes: number, seats = 5): StageHistory {
   const history = new PictureHistory();
   for (let n = 0; n * pictureIntervalMs < minutes * 60_000; n++) {
     history.keep(busyRoomPicture(n, seats), n * pictureIntervalMs, { all: n * 50 });
   }
-  return history.run;
+  return history.filteredBy(unfiltered);
 }
 
 const gapsOf = ({ moments }: StageHistory, from: number, to: number): number[] =>
@@ -90,14 +92,14 @@ describe('a leader that was cut off', () => {
   history.keep({ ...room, seats: [seatFixture(0, { summary: leads })] }, 1_000, {});
   history.keep({ ...room, seats: [seatFixture(0, { summary: leads, stale: true })] }, 5_000, {});
   history.keep({ ...room, seats: [seatFixture(0, { summary: follows, silence })] }, 10_000, {});
-  const seatAt = (time: number) => stagePictureAt(history.run, time)?.seats[0];
+  const seatAt = (time: number) => stagePictureAt(history.filteredBy(unfiltered), time)?.seats[0];
 
   test('shows the entry that the screen heard of later, and when it was removed', () => {
     expect(seatAt(4_000)).toMatchObject({ stale: false, heardLaterMs: 5_000 });
     expect(seatAt(4_000)?.summary).toMatchObject({ role: 'leader', log });
-    expect(stagePictureAt(history.run, 4_000)?.removed.get(testMemberId(0))).toEqual(
-      new Map([[2, 6_000]]),
-    );
+    expect(
+      stagePictureAt(history.filteredBy(unfiltered), 4_000)?.removed.get(testMemberId(0)),
+    ).toEqual(new Map([[2, 6_000]]));
   });
 
   test('does not count an entry as removed because the next epoch has another at its index', () => {
@@ -130,7 +132,9 @@ test('an election is one milestone, and so are faults at the same moment', () =>
       [busyRoomPicture(2), 900],
     ] as const)
       history.keep({ ...room, header: { ...room.header, protocol }, events }, at, {});
-    return milestonesOf(history.run).map(({ tone, moment }) => `${tone} ${moment}`);
+    return milestonesOf(history.filteredBy(unfiltered)).map(
+      ({ tone, moment }) => `${tone} ${moment}`,
+    );
   };
   expect(found('raft')).toEqual(['election 700', 'fault 1200', 'fault 3300']);
   expect(found('hotstuff')).toEqual(['election 0', 'fault 1200', 'fault 3300']);

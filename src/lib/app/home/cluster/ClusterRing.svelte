@@ -25,7 +25,7 @@
   const { seats, quorum } = $derived(view);
   const { screen } = getRoomProtocol();
 
-  const ring = new RingState(() => ({ seats, partition: null }));
+  const ring = new RingState({ seats: () => seats });
   ring.em = 12;
   // With reduced motion, messages are hidden: their dots would only flicker.
   const flights = $derived(prefersReducedMotion.current ? [] : view.flights);

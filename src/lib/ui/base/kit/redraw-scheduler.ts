@@ -1,6 +1,6 @@
 /** Decides when a screen is redrawn: a few times a second, less often on a slow device, and never while hidden. */
 import type { PagePlatform } from '#runtime/platform/platform.ts';
-import { repeatOnClock, type Clock, type TimerHandle } from '#runtime/platform/clock.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 
 /**
  * Redraws are aligned to multiples of this interval, in ms. Heartbeats come faster than people can see, and animations
@@ -32,7 +32,11 @@ export class RedrawScheduler {
   readonly #draw: () => void;
   readonly #page: Page;
   readonly #clock: Clock;
-  readonly #stops: readonly (() => void)[];
+  readonly #recordHistory: () => boolean;
+  readonly #everyMs: number;
+  readonly #stopListening: () => void;
+  /** The timer of the next periodic call; `null` once the screen is closed. */
+  #refresh: TimerHandle | null = null;
   #due: TimerHandle | null = null;
   /** When the next drawing is due, or the last one was. */
   #dueAt = 0;
@@ -43,8 +47,8 @@ export class RedrawScheduler {
   #changedAt: number;
 
   /**
-   * Calls `draw` on request, and also every `everyMs` to refresh texts such as "5 s ago". While the screen is hidden or
-   * idle, the periodic call goes to `recordHistory` instead.
+   * Calls `draw` on request, and also `everyMs` after the last drawing, to refresh texts such as "5 s ago". While the
+   * screen is hidden or idle, the periodic call goes to `recordHistory` instead.
    * @param recordHistory returns whether the picture changes with time; if so, the screen is not idle
    */
   constructor(page: Page, draw: () => void, recordHistory: () => boolean, everyMs: number) {
@@ -52,13 +56,23 @@ export class RedrawScheduler {
     this.#page = page;
     this.#clock = page.clock;
     this.#changedAt = page.clock.now();
-    const stopDrawing = repeatOnClock(page.clock, everyMs, () => {
-      const now = this.#clock.now();
-      const isIdle = now - this.#changedAt > idle.afterMs && now % idle.everyMs >= everyMs;
-      if (this.isVisible && !isIdle) this.#schedule();
-      else if (recordHistory()) this.soon();
-    });
-    this.#stops = [stopDrawing, page.onTabEvent(({ type }) => type === 'visible' && this.soon())];
+    this.#recordHistory = recordHistory;
+    this.#everyMs = everyMs;
+    this.#refreshIn(everyMs);
+    this.#stopListening = page.onTabEvent(({ type }) => type === 'visible' && this.soon());
+  }
+
+  #refreshIn(ms: number): void {
+    if (this.#refresh !== null) this.#clock.clear(this.#refresh);
+    this.#refresh = this.#clock.setTimeout(() => this.#onRefresh(), ms);
+  }
+
+  #onRefresh(): void {
+    this.#refreshIn(this.#everyMs);
+    const now = this.#clock.now();
+    const isIdle = now - this.#changedAt > idle.afterMs && now % idle.everyMs >= this.#everyMs;
+    if (this.isVisible && !isIdle) this.#schedule();
+    else if (this.#recordHistory()) this.soon();
   }
 
   get isVisible(): boolean {
@@ -86,6 +100,8 @@ export class RedrawScheduler {
     // Measure the cost from the due time, so that a late start counts. An early redraw is measured from its start.
     const since = this.#due === null ? this.#drawnAt : Math.min(this.#dueAt, this.#drawnAt);
     this.#due = null;
+    // The refresh then waits for the next step.
+    if (this.#refresh !== null) this.#refreshIn(this.#everyMs - stepMs);
     this.#draw();
     this.#cost = this.#clock.now() - since;
   }
@@ -97,7 +113,9 @@ export class RedrawScheduler {
   }
 
   close(): void {
-    for (const stop of this.#stops) stop();
+    this.#stopListening();
+    if (this.#refresh !== null) this.#clock.clear(this.#refresh);
+    this.#refresh = null;
     if (this.#due !== null) this.#clock.clear(this.#due);
   }
 }

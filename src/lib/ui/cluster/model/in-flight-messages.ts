@@ -36,7 +36,7 @@ export class InFlightMessages {
     this.#flights = this.#flights.filter(
       ({ startedAt, durationMs }) => now < startedAt + durationMs + 50,
     );
-    return this.#flights;
+    return [...this.#flights];
   }
 
   forget(sender: ReplicaId): void {

@@ -2,6 +2,7 @@
  * Replaces equal parts of many values by one object. A picture of a room is mostly equal to the one before it, and
  * replicas hold the same entries, so a long history costs little memory.
  */
+import { mapParts } from '#ui/base/kit/map-parts.ts';
 
 /** The size of each of the cache's two generations. The older one is dropped when the newer one is full. */
 const generationMax = 4_096;
@@ -27,19 +28,17 @@ export class ObjectInterner {
   #of(value: object): Shared {
     const cache = this.#cache.get(value);
     if (cache) return cache;
-    const isList = Array.isArray(value);
-    let text = isList ? '[' : '{';
-    let same = value as Record<string, unknown>;
-    for (const [key, part] of Object.entries(value)) {
+    let text = Array.isArray(value) ? '[' : `{${Object.keys(value).join()}}`;
+    const same = mapParts(value, (part) => {
       if (typeof part === 'object' && part !== null) {
-        const shared = this.#of(part as object);
-        text += `${key}#${shared.id},`;
-        if (shared.value === part) continue;
-        if (same === value)
-          same = (isList ? [...(value as unknown[])] : { ...value }) as typeof same;
-        same[key] = shared.value;
-      } else text += `${key}:${typeof part === 'string' ? JSON.stringify(part) : String(part)},`;
-    }
+        const shared = this.#of(part);
+        text += `#${shared.id},`;
+        return shared.value;
+      }
+      // The length keeps a string from passing for several fields.
+      text += typeof part === 'string' ? `"${part.length}:${part}` : `${String(part)},`;
+      return part;
+    });
     const shared = this.#find(text) ?? { id: this.#nextId++, value: same };
     this.#store(text, shared);
     this.#cache.set(value, shared);

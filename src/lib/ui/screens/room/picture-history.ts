@@ -2,6 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { MessageTotals } from '#runtime/host/message-tally.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import type { UntrustedTextFilter } from '#ui/cluster/model/untrusted/text-filter.ts';
 import type { HistoryMoment, StageHistory, StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
 
@@ -22,12 +23,27 @@ export interface PictureHistoryInput extends StagePicture {
 export class PictureHistory {
   #run: StageHistory = { moments: [], events: [] };
   readonly #sharing = new ObjectInterner();
+  #filter: UntrustedTextFilter | null = null;
+  /** What `#filter` has made of each moment. The filter itself would walk all hidden texts of the past in each redraw. */
+  #filtered = new WeakMap<HistoryMoment, HistoryMoment>();
 
-  get run(): StageHistory {
-    return this.#run;
+  /** The run as a screen may show it. */
+  filteredBy(filter: UntrustedTextFilter): StageHistory {
+    if (filter !== this.#filter) this.#filtered = new WeakMap();
+    this.#filter = filter;
+    const moments = this.#run.moments.map((moment) => {
+      if (!this.#filtered.has(moment)) this.#filtered.set(moment, filter(moment));
+      return this.#filtered.get(moment) as HistoryMoment;
+    });
+    return { moments, events: filter(this.#run.events) };
   }
 
-  keep(view: PictureHistoryInput, at: number, totals: MessageTotals): void {
+  /** Returns the kept picture. Its unchanged parts are those of earlier pictures, so they need no filtering or drawing. */
+  keep<View extends PictureHistoryInput>(
+    view: View,
+    at: number,
+    totals: MessageTotals,
+  ): Pick<View, keyof StagePicture> {
     const sent = Object.values(totals).reduce((sum, count) => sum + count, 0);
     const { header, seats, flights, commands, store, convictions, lie, isForked } = view;
     const picture = this.#sharing.share({
@@ -43,6 +59,7 @@ export class PictureHistory {
     const moments = thinned([...this.#run.moments, { at, picture, sent }], at);
     const most = Math.ceil(seatPicturesMax / Math.max(5, seats.length));
     this.#run = { moments: moments.slice(-most), events: view.events };
+    return picture;
   }
 
   /** Takes what `member` reported about its replica out of all pictures. */

@@ -14,6 +14,7 @@ import {
   wholeValueFingerprintOf,
 } from '#runtime/room/moderation/moderation-config.ts';
 import { valuePrefixesOf, type WrittenValuePart } from '#runtime/room/moderation/value-parts.ts';
+import { mapParts } from '#ui/base/kit/map-parts.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
 import {
   hasUntrustedTextTags,
@@ -54,6 +55,8 @@ class Filter {
   /** A cache of filtered objects. Pictures are immutable, and share most of their parts. */
   readonly #objects = new WeakMap<object, unknown>();
   readonly #strings = new Map<string, string>();
+  /** Counts the hidden texts so far. No cache keeps one: its writer may still become known, which can unhide it. */
+  #hiddenCount = 0;
 
   constructor(moderation: Source) {
     this.#moderation = moderation;
@@ -73,23 +76,17 @@ class Filter {
 
   readonly apply: UntrustedTextFilter = (data) => this.#any(data) as typeof data;
 
-  #any(value: unknown): unknown {
+  readonly #any = (value: unknown): unknown => {
     if (typeof value === 'string') return this.#string(value);
     if (typeof value !== 'object' || value === null) return value;
-    const isList = Array.isArray(value);
-    if (!isList && Object.getPrototypeOf(value) !== Object.prototype) return value;
+    if (!Array.isArray(value) && Object.getPrototypeOf(value) !== Object.prototype) return value;
     const known = this.#objects.get(value);
     if (known) return known;
-    let copy: Record<string, unknown> | null = null;
-    for (const [name, part] of Object.entries(value)) {
-      const filtered = this.#any(part);
-      if (Object.is(filtered, part)) continue;
-      copy ??= (isList ? [...(value as unknown[])] : { ...value }) as Record<string, unknown>;
-      copy[name] = filtered;
-    }
-    this.#objects.set(value, copy ?? value);
-    return copy ?? value;
-  }
+    const hiddenBefore = this.#hiddenCount;
+    const filtered = mapParts(value, this.#any);
+    if (this.#hiddenCount === hiddenBefore) this.#objects.set(value, filtered);
+    return filtered;
+  };
 
   #string(text: string): string {
     if (!hasUntrustedTextTags(text)) return text;
@@ -100,8 +97,8 @@ class Filter {
       return tag.isAlone ? plain : sanitizeInline(plain);
     });
     if (this.#strings.size >= stringsMax) this.#strings.clear();
-    // Do not cache a hidden text: its writer may still become known, which can unhide it.
-    if (!filtered.includes(hiddenTextPlaceholder)) this.#strings.set(text, filtered);
+    if (filtered.includes(hiddenTextPlaceholder)) this.#hiddenCount++;
+    else this.#strings.set(text, filtered);
     return filtered;
   }
 

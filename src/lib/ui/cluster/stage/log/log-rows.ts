@@ -54,14 +54,15 @@ export function logRowAt(seats: readonly SeatView[], index: number): LogRow {
   const held = seats.map((seat) =>
     holds(seat, index) ? seat.summary?.log.findLast((entry) => entry.index === index) : undefined,
   );
-  const versions = versionsAmong(held.filter((entry) => entry !== undefined));
-  const contents = versions.map(contentOf);
+  // In a picture, equal entries are one object. So replicas that agree need no comparison of texts.
+  const distinct = [...new Set(held)].filter((entry) => entry !== undefined);
+  const { versions, versionOf } = versionsAmong(distinct);
   const cells = seats.map((seat, i): LogCell => {
     if (!holds(seat, index)) return none;
     const committed = index <= (seat.summary?.commitIndex ?? 0);
     const entry = held[i];
     if (!entry) return { kind: 'older', committed };
-    return { kind: 'entry', entry, committed, version: contents.indexOf(contentOf(entry)) };
+    return { kind: 'entry', entry, committed, version: versionOf(entry) };
   });
   return { index, versions, cells };
 }
@@ -86,13 +87,19 @@ export const contentOf = ({ batch, writer }: EntrySummary): string =>
   `${batchText(batch)} ${writer ?? ''}`;
 
 /** The distinct entries, sorted by content, so that screens with the same logs assign the same letters. */
-function versionsAmong(entries: readonly EntrySummary[]): readonly EntrySummary[] {
+function versionsAmong(entries: readonly EntrySummary[]) {
+  if (entries.length <= 1) return { versions: entries, versionOf: () => 0 };
   // An entry that is known only by its digest could match any version, so it does not count as another one.
   const known = entries.filter(({ kind, batch }) => kind !== 'command' || batch.command);
   const byContent = new Map(
     (known.length > 0 ? known : entries).map((one) => [contentOf(one), one]),
   );
-  return [...byContent].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, entry]) => entry);
+  const sorted = [...byContent].sort(([a], [b]) => (a < b ? -1 : 1));
+  const contents = sorted.map(([content]) => content);
+  return {
+    versions: sorted.map(([, entry]) => entry),
+    versionOf: (entry: EntrySummary) => contents.indexOf(contentOf(entry)),
+  };
 }
 
 /** Returns a label and a colour for each differing command in a row. Empty if the replicas agree. */

@@ -75,7 +75,12 @@
   const room = getRoomProtocol();
   const timeTravel = getTimeTravel();
   const clock = $derived(timeTravel().clock);
-  const ring = new RingState(() => ({ seats, partition, lie, dotValue }));
+  const ring = new RingState({
+    seats: () => seats,
+    partition: () => partition,
+    lie: () => lie,
+    dotValue: () => dotValue,
+  });
   const plainColour = $derived(wording?.hasEras === false ? 'var(--term-0)' : undefined);
   const nameOf = (id: ReplicaId): string => seats.find((seat) => seat.id === id)?.name ?? '?';
   const cuts = $derived(

@@ -16,12 +16,16 @@ import { boxesTakenBy, placesById, ringLayout, type RingPlace } from './layout.t
 import { usualEraOf } from './seat-look.ts';
 import { cutOffIdsOf, ringSidesOf } from './sides.ts';
 
+/**
+ * Each part has its own function, which reads reactive state. At each redraw, Svelte walks every path from the view to a
+ * dot or label, and one function for all parts would multiply those paths.
+ */
 export interface RingInput {
-  readonly seats: readonly SeatView[];
-  readonly partition: PartitionSides | null;
-  readonly lie?: DrawnLie | null;
+  readonly seats: () => readonly SeatView[];
+  readonly partition?: () => PartitionSides | null;
+  readonly lie?: () => DrawnLie | null;
   /** The value of a write whose messages the ring draws. */
-  readonly dotValue?: string | null | undefined;
+  readonly dotValue?: () => string | null | undefined;
 }
 
 /** With more seats, the label “follower” is omitted, so that the important statuses stand out. */
@@ -36,21 +40,21 @@ export class RingState {
   width = $state(0);
   height = $state(0);
   em = $state(0);
-  readonly #input: () => RingInput;
+  readonly #input: RingInput;
 
-  /** @param input must read reactive state */
-  constructor(input: () => RingInput) {
+  constructor(input: RingInput) {
     this.#input = input;
   }
 
-  readonly #seats = $derived.by(() => this.#input().seats);
+  readonly #seats = $derived.by(() => this.#input.seats());
   readonly isReady = $derived(this.width * this.height * this.em * this.#seats.length > 0);
   readonly area: Box = $derived({ x: 0, y: 0, width: this.width, height: this.height });
-  readonly sides = $derived.by(() => ringSidesOf(this.#seats, this.#input().partition));
+  readonly sides = $derived.by(() => ringSidesOf(this.#seats, this.#input.partition?.() ?? null));
   readonly isCrowd = $derived(this.#seats.length > fewSeatsMax);
   readonly cutOff = $derived(cutOffIdsOf(this.sides));
   readonly faces = $derived.by(() => {
-    const { lie, dotValue } = this.#input();
+    const lie = this.#input.lie?.();
+    const dotValue = this.#input.dotValue?.();
     const values = [...(lie?.versions.map(({ value }) => value) ?? []), dotValue];
     return facesOf(
       this.#seats,
@@ -59,7 +63,7 @@ export class RingState {
     );
   });
   /** The height below the ring and its legend that the caption of a lie takes, in px. */
-  readonly captionHeight = $derived.by(() => (this.#input().lie ? lieCaptionEm * this.em : 0));
+  readonly captionHeight = $derived.by(() => (this.#input.lie?.() ? lieCaptionEm * this.em : 0));
   readonly #hasFaces = $derived(this.faces.bySeat.size > 0);
   readonly #words = $derived([...this.faces.bySeat.values()].flatMap(({ word }) => word ?? []));
   readonly #usualEra = $derived(usualEraOf(this.#seats));
@@ -140,7 +144,7 @@ export class RingState {
 
   /** What `RingNode` needs to know of the whole ring, to draw replica `id`. */
   lookOf(id: ReplicaId) {
-    const isInSlot = Boolean(this.#input().lie?.outcomes);
+    const isInSlot = Boolean(this.#input.lie?.()?.outcomes);
     return {
       face: this.faces.bySeat.get(id),
       pending: this.#pendingAt(id),
@@ -151,7 +155,7 @@ export class RingState {
   }
 
   #pendingAt(id: ReplicaId) {
-    const word = this.#input().dotValue;
+    const word = this.#input.dotValue?.();
     const { log = [], commitIndex = 0 } = this.#seats.find((seat) => seat.id === id)?.summary ?? {};
     const waiting = log.filter(({ index }) => index > commitIndex);
     if (!word || !waiting.some(({ batch }) => colouredValueIn(batch) === word)) return undefined;
@@ -173,6 +177,6 @@ export class RingState {
   /** The two sides of the facilitator's partition, as drawn; `null` if the ring shows no such partition. */
   get partition(): PartitionSides | null {
     const [first, second, third] = this.#ids;
-    return this.#input().partition && first && second && !third ? [first, second] : null;
+    return this.#input.partition?.() && first && second && !third ? [first, second] : null;
   }
 }

@@ -70,13 +70,12 @@
         onclick={() => toggle(seat)}
       >
         <RingNode
-          {...look}
           {seat}
+          context={{ ...look, initials: label ? undefined : ring.initials[i] }}
           {quorum}
           {clock}
           {radius}
           voters={seats.length}
-          initials={label ? undefined : ring.initials[i]}
         />
       </button>
       {#if label}

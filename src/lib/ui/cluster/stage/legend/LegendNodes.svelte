@@ -108,10 +108,12 @@
       <span class="sign">
         <RingNode
           {seat}
-          {isCutOff}
           {clock}
-          face={room.screen.instances || seat.condition === 'wiped' ? undefined : face}
-          usualEra={3}
+          context={{
+            isCutOff,
+            face: room.screen.instances || seat.condition === 'wiped' ? undefined : face,
+            usualEra: 3,
+          }}
           radius={21}
           voters={5}
           quorum={3}

@@ -197,18 +197,20 @@
         moves={isMovable || id === dragged?.id ? movesOf(id) : undefined}
       >
         <RingNode
-          {...look}
           {seat}
+          context={{
+            ...look,
+            isCutOff,
+            wording,
+            isWall,
+            hasYouTag: ring.youTag !== null,
+            initials: label ? undefined : initials,
+          }}
           {radius}
           {em}
           {quorum}
           {clock}
-          {isCutOff}
-          {wording}
-          {isWall}
           voters={seats.length}
-          hasYouTag={ring.youTag !== null}
-          initials={label ? undefined : initials}
           crownAt={{ x: centreOf(crown).x - place.x, y: centreOf(crown).y - place.y }}
         />
       </RingReplica>

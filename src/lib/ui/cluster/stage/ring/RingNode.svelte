@@ -8,8 +8,10 @@
   import TimerArc from './TimerArc.svelte';
 
   /** Draws a replica on the live ring, with its timer, votes and queued messages. It is hidden from screen readers. */
-  interface Props extends Omit<LookContext, 'screen'> {
+  interface Props {
     readonly seat: SeatView;
+    /** What its look depends on besides the seat. One object costs less in each redraw than a prop for each field. */
+    readonly context: Omit<LookContext, 'screen' | 'radius'>;
     /** The radius of the replica's circle, in px. */
     readonly radius: number;
     /** The font size of the surrounding text, in px. */
@@ -19,7 +21,7 @@
     readonly clock: StageClock;
     readonly crownAt?: Point | undefined;
   }
-  const { seat, radius, em = 12, voters, quorum, clock, crownAt, ...context }: Props = $props();
+  const { seat, radius, em = 12, voters, quorum, clock, crownAt, context }: Props = $props();
 
   /** The most voters whose dots fit into the circle. With more, only the label shows the vote count. */
   const votersMax = 9;

@@ -31,7 +31,7 @@
       >
         <RingNode
           {seat}
-          face={faces.get(seat.id)}
+          context={{ face: faces.get(seat.id) }}
           {quorum}
           radius={20}
           voters={seats.length}

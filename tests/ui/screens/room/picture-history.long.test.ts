@@ -107,7 +107,9 @@ describe('a leader that was cut off', () => {
     const header = { ...room.header, epoch: room.header.epoch + 1 };
     epochs.keep({ ...room, seats: [seatFixture(0, { summary: silence.summary })] }, 1_000, {});
     epochs.keep({ ...room, header, seats: [seatFixture(0, { summary: follows })] }, 5_000, {});
-    expect(stagePictureAt(epochs.run, 1_000)?.removed.get(testMemberId(0))).toEqual(new Map());
+    expect(
+      stagePictureAt(epochs.filteredBy(unfiltered), 1_000)?.removed.get(testMemberId(0)),
+    ).toEqual(new Map());
   });
 
   test('shows the rest as it was heard', () => {

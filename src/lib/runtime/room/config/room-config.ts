@@ -3,7 +3,7 @@
  * Members follow the newest one and pass it on to everybody they meet. So no order can get lost, and a latecomer needs
  * only one message. Its signed policy proves the signer's right, and says who may enter (signaling/rules/signed-policy.ts).
  */
-import { isAcceptableKey, memberIdOf } from '#protocols/shared/contract/keys.ts';
+import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import * as v from 'valibot';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -257,14 +257,20 @@ export async function isDelegationOf(delegation: Delegation, room: RoomChecker):
   return isSigned({ publicKey, text: delegationText(delegation), signature }, room);
 }
 
-/** Validates a policy for this room, with at most two signature checks. Resolves to an error message or `null`. */
+/**
+ * Validates a policy for this room, with at most two signature checks. Resolves to an error message or `null`.
+ * @param known a valid policy. Its delegation is not verified again
+ */
 export async function signedPolicyProblem(
   policy: SignedPolicy,
   room: RoomChecker,
+  known: SignedPolicy | undefined,
 ): Promise<string | null> {
   const problem = policyProblem(policy, room);
   if (problem) return problem;
+  const verified = known ? signedTextsOf(known) : [];
   for (const signed of signedTextsOf(policy)) {
+    if (verified.some((other) => isSame(signed, other))) continue;
     if (!(await isSigned(signed, room))) return 'an order with a false signature';
   }
   return null;
@@ -272,14 +278,14 @@ export async function signedPolicyProblem(
 
 /**
  * Validates a signed config for this room, and resolves to an error message or `null`. Only a facilitator's config
- * reaches the costly roster checks. `known` is a config that has already passed them.
+ * reaches the costly roster checks. `knownSigned` is a config that has already passed them.
  */
 export async function roomConfigProblem(
   { roomConfig, policy }: SignedRoomConfig,
   room: RoomChecker,
-  known: RoomConfig | null = null,
+  knownSigned: SignedRoomConfig | null = null,
 ): Promise<string | null> {
-  const problem = await signedPolicyProblem(policy, room);
+  const problem = await signedPolicyProblem(policy, room, knownSigned?.policy);
   if (problem) return problem;
   if (digestOf(roomConfig) !== policy.roomConfig)
     return 'a room config that its facilitator did not write';
@@ -288,6 +294,7 @@ export async function roomConfigProblem(
   if (roomConfig.bots.some(({ id }) => facilitatorsOf(policy).includes(id))) {
     return 'a room config that calls a facilitator a bot';
   }
+  const known = knownSigned?.roomConfig ?? null;
   return (
     (await genesisProblem(roomConfig, known, room)) ?? nextEpochProblem(roomConfig, known, room)
   );
@@ -332,24 +339,28 @@ async function nextEpochProblem(
   return rosterKeysProblem(draft.roster, known, checker);
 }
 
-const isSigned = (
+/** Also checks the key: with one of small order, one signature is valid for every text. */
+async function isSigned(
   { publicKey, text, signature }: SignedText,
-  { platform }: RoomChecker,
-): Promise<boolean> =>
-  platform.crypto.verify(hexToBytes(publicKey), utf8ToBytes(text), hexToBytes(signature));
+  { platform: { crypto } }: RoomChecker,
+): Promise<boolean> {
+  const key = hexToBytes(publicKey);
+  if (!(await crypto.isAcceptableKey(key))) return false;
+  return crypto.verify(key, utf8ToBytes(text), hexToBytes(signature));
+}
 
+/** Checks the keys of those seats that `known` does not have in exactly this form. */
 async function rosterKeysProblem(
   roster: readonly RosterSeat[],
   known: RoomConfig | null,
   { platform }: RoomChecker,
 ): Promise<string | null> {
-  if (isSame(roster, known?.next?.draft.roster)) return null;
-  const honest = roster.every(({ id, publicKey }) => {
+  const checked = [...(known?.genesis?.genesis.roster ?? []), ...(known?.next?.draft.roster ?? [])];
+  const unchecked = roster.filter((seat) => !checked.some((other) => isSame(seat, other)));
+  for (const { id, publicKey, name, shareKey } of unchecked) {
     const key = hexToBytes(publicKey);
-    return memberIdOf(key) === id && isAcceptableKey(key);
-  });
-  if (!honest) return 'a roster whose ids are not those of its keys';
-  for (const { publicKey, name, shareKey } of roster) {
+    if (memberIdOf(key) !== id || !(await platform.crypto.isAcceptableKey(key)))
+      return 'a roster whose ids are not those of its keys';
     const problem = shareKey && (await shareKeyProblem(publicKey, shareKey, platform.crypto));
     if (problem) return `a roster with ${name}: ${problem}`;
   }

@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { describeClusterChange } from '#ui/cluster/status/status-text.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
+import { seatStaleMs } from '#ui/cluster/model/seat-tracker.ts';
 import { present } from '../../../setup/present.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
 import type { Person } from '../../person.ts';
@@ -27,8 +28,8 @@ import {
 
 type Named = { readonly name: string };
 
-/** Longer than a screen takes to show a silent replica as grey. */
-const greyMs = 5_000;
+/** Longer than a screen takes to show a silent replica as grey: without news, it is drawn every two seconds. */
+const greyMs = seatStaleMs + 2_500;
 
 const namesOf = (some: readonly Named[]) => some.map(({ name }) => name).sort();
 const greyOn = ({ view }: Person) =>

@@ -25,7 +25,7 @@
   const { seats, quorum } = $derived(view);
   const { screen } = getRoomProtocol();
 
-  const ring = new RingState(() => ({ seats, partition: null }));
+  const ring = new RingState({ seats: () => seats });
   ring.em = 12;
   // With reduced motion, messages are hidden: their dots would only flicker.
   const flights = $derived(prefersReducedMotion.current ? [] : view.flights);
@@ -70,13 +70,12 @@
         onclick={() => toggle(seat)}
       >
         <RingNode
-          {...look}
           {seat}
+          context={{ ...look, initials: label ? undefined : ring.initials[i] }}
           {quorum}
           {clock}
           {radius}
           voters={seats.length}
-          initials={label ? undefined : ring.initials[i]}
         />
       </button>
       {#if label}

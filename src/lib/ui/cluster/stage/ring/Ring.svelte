@@ -75,7 +75,12 @@
   const room = getRoomProtocol();
   const timeTravel = getTimeTravel();
   const clock = $derived(timeTravel().clock);
-  const ring = new RingState(() => ({ seats, partition, lie, dotValue }));
+  const ring = new RingState({
+    seats: () => seats,
+    partition: () => partition,
+    lie: () => lie,
+    dotValue: () => dotValue,
+  });
   const plainColour = $derived(wording?.hasEras === false ? 'var(--term-0)' : undefined);
   const nameOf = (id: ReplicaId): string => seats.find((seat) => seat.id === id)?.name ?? '?';
   const cuts = $derived(
@@ -192,18 +197,20 @@
         moves={isMovable || id === dragged?.id ? movesOf(id) : undefined}
       >
         <RingNode
-          {...look}
           {seat}
+          context={{
+            ...look,
+            isCutOff,
+            wording,
+            isWall,
+            hasYouTag: ring.youTag !== null,
+            initials: label ? undefined : initials,
+          }}
           {radius}
           {em}
           {quorum}
           {clock}
-          {isCutOff}
-          {wording}
-          {isWall}
           voters={seats.length}
-          hasYouTag={ring.youTag !== null}
-          initials={label ? undefined : initials}
           crownAt={{ x: centreOf(crown).x - place.x, y: centreOf(crown).y - place.y }}
         />
       </RingReplica>

@@ -26,7 +26,7 @@ export const reportIntervalMsFor = (members: number): number =>
 
 /** An unchanged report is repeated after this long, in ms, for screens that have missed it. */
 const repeatMs = 3 * reportIntervalMs;
-/** A trace shows that the seat is alive for this long, in ms. A running replica publishes a batch every 2 s, or sooner. */
+/** A trace shows that the seat is alive for this long, in ms. */
 const tracedMsMax = 2 * reportIntervalMs;
 /** Lags that differ by less than this, in ms, count as unchanged. */
 const lagStepMs = 250;

@@ -30,8 +30,16 @@ const repeatedText = /,"writer":"\w+"|"(?:batch|command|op|key|value)":/g;
  * wait for the regular report. Without this limit, 31 tabs exchanged 4,000 batches a second for heartbeats.
  */
 const batchesPerSecond = 16;
-/** Interval of the regular report, in ms: `brief` in a large cluster, and for heartbeats that no screen shows in full. */
-const regularMs = { full: 1_000, brief: 2_000 } as const;
+/**
+ * Interval of the regular report, in ms. `brief` is for a small cluster whose heartbeats no screen shows in full. It is a
+ * little longer than the pause between automatic writes, so those need no other batch between them.
+ */
+const regularMs = { full: 1_000, large: 2_000, brief: 2_800 } as const;
+/**
+ * If no screen shows all steps, a batch leaves this long after a write has begun, in ms, so that it holds the whole write.
+ * Screens are not drawn more often.
+ */
+const collectMs = 250;
 /**
  * A replica is busy while it executes more than `perSecond` commands a second, after a burst of `burst`. People do not
  * write that fast, and nobody can follow it on a screen.
@@ -67,8 +75,8 @@ export class TracePublisher<M, S, N> {
   #notable: TraceEvent<M, N>[] = [];
   #routine: TraceEvent<M, N>[] = [];
   readonly #notes: N[] = [];
-  /** Whether something was written or executed since the last batch. */
-  #hasWork = false;
+  /** When something was first written or executed since the last batch, in ms; `null` if nothing was. */
+  #workAt: number | null = null;
   /** Whether a notable event waits that does not just repeat the kind of the note before, as each checkpoint does. */
   #hasNews = false;
   #lastNoteKind: string | null = null;
@@ -96,17 +104,19 @@ export class TracePublisher<M, S, N> {
   dueAfterMs(now: number): number {
     const isNotable = this.#notable.length > 0;
     if (this.#voters > limits.smallRoomMax) {
-      return isNotable ? (this.#voters * 1_000) / batchesPerSecond : regularMs.brief;
+      return isNotable ? (this.#voters * 1_000) / batchesPerSecond : regularMs.large;
     }
     if (now < this.#busyUntil && !this.#hasNews) return busyMs;
     if (isNotable) return 0;
-    if (this.#hasWork) return this.#characters / charactersPerMs;
+    // Where messages are really delayed, each dot must start when its message does.
+    const waitMs = this.isShownInFull || this.#timing.flightTicks > 0 ? 0 : collectMs;
+    if (this.#workAt !== null && now >= this.#workAt + waitMs) return this.#characters / charactersPerMs;
     return this.isShownInFull || now >= this.#arcShownAt ? regularMs.full : regularMs.brief;
   }
 
   /** Whether everything except heartbeats has been published. */
   get isUpToDate(): boolean {
-    return this.#notable.length === 0 && !this.#hasWork;
+    return this.#notable.length === 0 && this.#workAt === null;
   }
 
   /**
@@ -130,7 +140,7 @@ export class TracePublisher<M, S, N> {
     }
     const routine = this.#isRoutine(event);
     if (!routine) this.#noticeNews(event);
-    this.#hasWork ||= event.effects.some(({ type }) => type === 'persist' || type === 'apply');
+    if (event.effects.some(({ type }) => type === 'persist' || type === 'apply')) this.#workAt ??= now;
     (routine ? this.#routine : this.#notable).push(event);
     if (this.#notable.length > notableMax) this.#notable.shift();
     if (this.#routine.length > routineTraceEventsMax) this.#dropRoutine();
@@ -158,7 +168,7 @@ export class TracePublisher<M, S, N> {
    * seven gets more answers than a batch holds, and the writer's screen needs the step that sent the entry.
    */
   #dropRoutine(): void {
-    const older = this.#hasWork ? this.#routine.slice(0, routineTraceEventsMax / 2) : [];
+    const older = this.#workAt === null ? [] : this.#routine.slice(0, routineTraceEventsMax / 2);
     const silent = older.findIndex(({ effects }) =>
       effects.every(({ type }) => type !== 'send' && type !== 'apply'),
     );
@@ -207,7 +217,7 @@ export class TracePublisher<M, S, N> {
     // Add routine events only if all notable ones fit, so that no later event is sent before a notable one.
     if (this.#notable.length === 0) fit(this.#routine.reverse());
     this.#routine = [];
-    this.#hasWork = false;
+    this.#workAt = null;
     this.#hasNews = this.#notable.length > 0;
     shown.sort((a, b) => a.number - b.number);
     const events = shown.map(({ text }) => text).join(',');

@@ -23,6 +23,9 @@ const pauseMsMax = 1_000;
 /** A visible screen draws a change after at most this long, in ms. */
 export const redrawDelayMsMax = pauseMsMax + stepMs;
 
+/** The first refresh after a change comes this late, in ms. A room that writes by itself has changed again by then. */
+const afterChangeMs = 3_000;
+
 /** A screen without changes for `afterMs` is idle: it is drawn only every `everyMs`, to move its time bar. */
 const idle = { afterMs: 30_000, everyMs: 8_000 } as const;
 
@@ -96,12 +99,13 @@ export class RedrawScheduler {
   /** Draws at once, so that people see the effect of what they do. */
   now(): void {
     if (this.#due !== null) this.#clock.clear(this.#due);
+    const hasChanged = this.#changedAt >= this.#drawnAt;
     this.#drawnAt = this.#clock.now();
     // Measure the cost from the due time, so that a late start counts. An early redraw is measured from its start.
     const since = this.#due === null ? this.#drawnAt : Math.min(this.#dueAt, this.#drawnAt);
     this.#due = null;
     // The refresh then waits for the next step.
-    if (this.#refresh !== null) this.#refreshIn(this.#everyMs - stepMs);
+    if (this.#refresh !== null) this.#refreshIn((hasChanged ? afterChangeMs : this.#everyMs) - stepMs);
     this.#draw();
     this.#cost = this.#clock.now() - since;
   }

@@ -3,7 +3,10 @@
  * video has this effect only with an unmuted sound track. In WebKit, a video with `loop` does not have it.
  */
 
-/** The videos in `static/`. Each has four seconds of a black picture and a silent sound track. */
+/**
+ * The videos in `static/`. Each has four seconds of a black picture and a silent sound track. The MP4 has one
+ * frame a second and 8 kHz, because each packet wakes a thread.
+ */
 const files = { 'video/mp4': 'silence.mp4', 'video/webm': 'silence.webm' };
 const rewindAtSeconds = 2;
 

@@ -25,6 +25,10 @@ export const protocolBenchmarks = {
     summary: 'a hall of such phones splits into groups and returns, in simulated time',
     load: async () => (await import('../groups/groups.ts')).measureGroups,
   },
+  watching: {
+    summary: 'the processor time of simulated phones in a group that writes by itself',
+    load: async () => (await import('../groups/writing-group.ts')).measureWritingGroups,
+  },
 } satisfies Record<string, Benchmark>;
 
 export const benchmarks = {

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { heartbeatsMissedMs, profiles } from '#protocols/shared/contract/timing.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { present } from '../../setup/present.ts';
+import { formOneGroup } from '../one-group.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import { press, startLying } from './helpers/actions.ts';
-import { peopleInGroup, splitIntoGroups } from './helpers/groups.ts';
 import {
   convictedNamesOn,
   peopleExcept,
@@ -39,33 +39,71 @@ async function batchTimes(room: SimulatedRoom, owner: Person, viewer: Person): P
 const longestPauseSeconds = (times: readonly number[]): number =>
   Math.round(Math.max(...times.slice(1).map((at, i) => at - present(times[i]))) / 1_000);
 
-/** Plays `story` with the three phones of a group. */
+/** Plays `story` with the phones of a group. */
 function inGroup(
   protocol: RoomProtocolName,
   story: (room: SimulatedRoom, phones: readonly Person[]) => Promise<void>,
+  { size = 3, keepWriting = false } = {},
 ): Promise<void> {
   return inLobby(
     async (room) => {
-      await splitIntoGroups(room, protocol, [3, 3]);
+      const phones = await formOneGroup(room, protocol);
       await room.pass(5_000);
-      await story(room, peopleInGroup(room, 1));
+      await story(room, phones);
     },
-    { people: plainDevices(7) },
+    { people: plainDevices(1 + size), keepWriting },
   );
 }
 
 describe('a group', () => {
   test.each(protocols)(
-    'under %s reports heartbeats half as often, until a phone opens its inspector',
+    'under %s reports heartbeats every three seconds, until a phone opens its inspector',
     (protocol) =>
       inGroup(protocol, async (room, phones) => {
         const owner = present(phones[0]);
         const viewer = present(phones[1]);
-        expect(longestPauseSeconds(await batchTimes(room, owner, viewer))).toBe(2);
+        expect(longestPauseSeconds(await batchTimes(room, owner, viewer))).toBe(3);
         present(viewer.screen).setInspecting(true);
         await room.pass(3_000);
         expect(longestPauseSeconds(await batchTimes(room, owner, viewer))).toBe(1);
       }),
+  );
+
+  test.each(protocols)(
+    'under %s that writes by itself sends one batch for each write',
+    (protocol) =>
+      inGroup(
+        protocol,
+        async (room, phones) => {
+          const owner = present(phones[0]);
+          const before = replicaSummaryOf(owner).commitIndex;
+          const batches = await batchTimes(room, owner, present(phones[1]));
+          expect([replicaSummaryOf(owner).commitIndex - before, batches.length]).toEqual([4, 4]);
+        },
+        { keepWriting: true },
+      ),
+  );
+
+  test.each(['raft', 'pbft', 'hotstuff', 'tendermint', 'multipaxos'] as const)(
+    'of seven under %s plays a write with as many dots as if an inspector were open',
+    (protocol) =>
+      inGroup(
+        protocol,
+        async (room, phones) => {
+          const writer = present(phones[1]);
+          const play = async (word: string) => {
+            await room.pass(4_000);
+            const { names, phases, falseDots } = await watchWrite(room, writer, word);
+            return { names, falseDots, dots: phases.map(({ picture }) => picture.flights.length) };
+          };
+          const brief = await play('soup');
+          present(writer.screen).setInspecting(true);
+          const full = await play('rice');
+          expect(brief.names.length).toBeGreaterThanOrEqual(3);
+          expect(brief).toEqual({ ...full, falseDots: [] });
+        },
+        { size: 7 },
+      ),
   );
 
   test.each([0, 500, 1_000, 1_500])(

@@ -45,7 +45,7 @@ test('a screen that changes often enough is not drawn periodically as well', () 
   drawings = 0;
   for (let change = 0; change < 10; change++) {
     redraw.soon();
-    vi.advanceTimersByTime(1_500);
+    vi.advanceTimersByTime(2_500);
   }
   expect(drawings).toBe(10);
 });

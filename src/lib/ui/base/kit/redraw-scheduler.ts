@@ -50,7 +50,7 @@ export class RedrawScheduler {
   #changedAt: number;
 
   /**
-   * Calls `draw` on request, and also `everyMs` after the last drawing, to refresh texts such as "5 s ago". While the
+   * Calls `draw` on request, and also every `everyMs` while nothing changes, to refresh texts such as "5 s ago". While the
    * screen is hidden or idle, the periodic call goes to `recordHistory` instead.
    * @param recordHistory returns whether the picture changes with time; if so, the screen is not idle
    */
@@ -105,7 +105,8 @@ export class RedrawScheduler {
     const since = this.#due === null ? this.#drawnAt : Math.min(this.#dueAt, this.#drawnAt);
     this.#due = null;
     // The refresh then waits for the next step.
-    if (this.#refresh !== null) this.#refreshIn((hasChanged ? afterChangeMs : this.#everyMs) - stepMs);
+    if (this.#refresh !== null)
+      this.#refreshIn((hasChanged ? afterChangeMs : this.#everyMs) - stepMs);
     this.#draw();
     this.#cost = this.#clock.now() - since;
   }

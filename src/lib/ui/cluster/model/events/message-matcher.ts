@@ -65,9 +65,10 @@ export class MessageMatcher {
       isSame(one.message, message);
     const expected = this.#expected.get(from) ?? [];
     const received = this.#received.get(from) ?? [];
-    const place = expected.findIndex(matches);
+    // Search from the newest: sends whose receipts were not traced stay in the list.
+    const place = expected.findLastIndex(matches);
     const sentMessage = expected[place];
-    if (!sentMessage) return received.find(matches) ?? null;
+    if (!sentMessage) return received.findLast(matches) ?? null;
     expected.splice(place, 1);
     if (received.push(sentMessage) > receivedMax) received.shift();
     this.#received.set(from, received);

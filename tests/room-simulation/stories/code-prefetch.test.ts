@@ -109,8 +109,8 @@ test('a replica whose code does not load says so, and starts by itself when the 
     const ben = present(room.people[1]);
     ben.browser.code.isUnreachable = true;
     requestEpoch(room.founder, { protocol: 'pbft' });
-    const halt = { condition: 'halted', why: codeMissingText, forGood: false } as const;
-    await expectOnScreens(room, [ben], (on) => sessionOf(on).machine, halt);
+    const halt = { condition: 'halted', why: codeMissingText, forGood: false };
+    await expectOnScreens(room, [ben], (on): unknown => sessionOf(on).machine, halt);
     await room.pass(120_000);
     // The tab retries the download, and not the worker: each start takes an incarnation.
     const { incarnation } = present(sessionOf(ben).run?.machine);

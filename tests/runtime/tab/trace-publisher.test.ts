@@ -97,14 +97,14 @@ describe('the trace of a replica', () => {
     expect(made.dueAfterMs(0)).toBe(1_000);
   });
 
-  test('reports heartbeats half as often if no screen shows all steps, until they are missing', () => {
+  test('reports heartbeats less often if no screen shows all steps, until they are missing', () => {
     const { made } = publisher();
     made.isShownInFull = false;
     made.add(step(1, [{ type: 'setTimer', timer: 'election', ticks: 2_000 }]), 0);
-    expect(made.dueAfterMs(profiles.wifi.heartbeatTicks)).toBe(2_000);
+    expect(made.dueAfterMs(profiles.wifi.heartbeatTicks)).toBe(2_800);
     expect(made.dueAfterMs(2 * profiles.wifi.heartbeatTicks)).toBe(1_000);
     made.add(step(2, [{ type: 'cancelTimer', timer: 'election' }]), 600);
-    expect(made.dueAfterMs(5_000)).toBe(2_000);
+    expect(made.dueAfterMs(5_000)).toBe(2_800);
   });
 
   test('collects the writes of a busy replica for longer, but not a new note or the last write', () => {

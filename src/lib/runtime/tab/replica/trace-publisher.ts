@@ -108,7 +108,8 @@ export class TracePublisher<M, S, N> {
     }
     if (now < this.#busyUntil && !this.#hasNews) return busyMs;
     if (isNotable) return 0;
-    const waitMs = this.#isCollected ? collectMs : 0;
+    // Where messages are really delayed, each dot must start when its message does.
+    const waitMs = this.isShownInFull || this.#timing.flightTicks > 0 ? 0 : collectMs;
     if (this.#workAt !== null && now >= this.#workAt + waitMs)
       return this.#characters / charactersPerMs;
     return this.isShownInFull || now >= this.#arcShownAt ? regularMs.full : regularMs.brief;
@@ -144,17 +145,7 @@ export class TracePublisher<M, S, N> {
       this.#workAt ??= now;
     (routine ? this.#routine : this.#notable).push(event);
     if (this.#notable.length > notableMax) this.#notable.shift();
-    // A collected write takes the place of several batches, and must lose no more steps than they would.
-    const most = routineTraceEventsMax * (this.#isCollected ? 2 : 1);
-    if (this.#routine.length > most) this.#dropRoutine();
-  }
-
-  /** Whether a write waits that is published as a whole. Where messages are really delayed, each dot must start in time. */
-  get #isCollected(): boolean {
-    const isSmall = this.#voters <= limits.smallRoomMax;
-    return (
-      this.#workAt !== null && isSmall && !this.isShownInFull && this.#timing.flightTicks === 0
-    );
+    if (this.#routine.length > routineTraceEventsMax) this.#dropRoutine();
   }
 
   #noticeNews({ cause, effects }: TraceEvent<M, N>): void {

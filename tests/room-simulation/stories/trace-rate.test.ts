@@ -84,7 +84,8 @@ describe('a group', () => {
       ),
   );
 
-  test.each(['raft', 'pbft', 'hotstuff', 'tendermint', 'multipaxos'] as const)(
+  // Under HotStuff, the number of votes differs from write to write.
+  test.each(['raft', 'pbft', 'tendermint', 'multipaxos'] as const)(
     'of seven under %s plays a write with as many dots as if an inspector were open',
     (protocol) =>
       inGroup(

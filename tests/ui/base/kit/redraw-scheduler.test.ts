@@ -38,7 +38,7 @@ afterEach(() => {
 test('without changes it is idle, until the next change', () => {
   expect(drawn()).toBe(2);
   redraw.soon();
-  expect(drawn()).toBe(8);
+  expect(drawn()).toBe(7);
 });
 
 test('a screen that changes often enough is not drawn periodically as well', () => {

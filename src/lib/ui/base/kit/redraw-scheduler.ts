@@ -23,9 +23,6 @@ const pauseMsMax = 1_000;
 /** A visible screen draws a change after at most this long, in ms. */
 export const redrawDelayMsMax = pauseMsMax + stepMs;
 
-/** The first refresh after a change comes this late, in ms. A room that writes by itself has changed again by then. */
-const afterChangeMs = 3_000;
-
 /** A screen without changes for `afterMs` is idle: it is drawn only every `everyMs`, to move its time bar. */
 const idle = { afterMs: 30_000, everyMs: 8_000 } as const;
 
@@ -50,8 +47,8 @@ export class RedrawScheduler {
   #changedAt: number;
 
   /**
-   * Calls `draw` on request, and also every `everyMs` while nothing changes, to refresh texts such as "5 s ago". While the
-   * screen is hidden or idle, the periodic call goes to `recordHistory` instead.
+   * Calls `draw` on request, and also `everyMs` after the last drawing, to refresh texts such as "5 s ago". While the
+   * screen is hidden or idle, or has just changed, the periodic call goes to `recordHistory` instead.
    * @param recordHistory returns whether the picture changes with time; if so, the screen is not idle
    */
   constructor(page: Page, draw: () => void, recordHistory: () => boolean, everyMs: number) {
@@ -74,7 +71,9 @@ export class RedrawScheduler {
     this.#refreshIn(this.#everyMs);
     const now = this.#clock.now();
     const isIdle = now - this.#changedAt > idle.afterMs && now % idle.everyMs >= this.#everyMs;
-    if (this.isVisible && !isIdle) this.#schedule();
+    // A room that writes by itself changes again soon after the first refresh, so that one draws nothing.
+    const isFresh = now - this.#changedAt < this.#everyMs + stepMs;
+    if (this.isVisible && !isIdle && !isFresh) this.#schedule();
     else if (this.#recordHistory()) this.soon();
   }
 
@@ -99,14 +98,12 @@ export class RedrawScheduler {
   /** Draws at once, so that people see the effect of what they do. */
   now(): void {
     if (this.#due !== null) this.#clock.clear(this.#due);
-    const hasChanged = this.#changedAt >= this.#drawnAt;
     this.#drawnAt = this.#clock.now();
     // Measure the cost from the due time, so that a late start counts. An early redraw is measured from its start.
     const since = this.#due === null ? this.#drawnAt : Math.min(this.#dueAt, this.#drawnAt);
     this.#due = null;
     // The refresh then waits for the next step.
-    if (this.#refresh !== null)
-      this.#refreshIn((hasChanged ? afterChangeMs : this.#everyMs) - stepMs);
+    if (this.#refresh !== null) this.#refreshIn(this.#everyMs - stepMs);
     this.#draw();
     this.#cost = this.#clock.now() - since;
   }

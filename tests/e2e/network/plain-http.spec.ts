@@ -5,7 +5,13 @@ import { nonEmpty, present } from '../../setup/present.ts';
 import { blockRequests } from '../helpers/block-requests.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { startRoom, waitCommitted, writeKey } from '../helpers/room.ts';
+import {
+  expectCommandDone,
+  sendCommand,
+  startRoom,
+  waitCommitted,
+  writeKey,
+} from '../helpers/room.ts';
 import { listWorkerFiles, readMemberFiles } from '../helpers/worker-files.ts';
 
 const args = [...(lightLaunchOptions.args ?? []), '--host-resolver-rules=MAP synod.test 127.0.0.1'];
@@ -97,6 +103,21 @@ test('a replica whose protocol does not load says so, and starts when it does', 
   await page.unroute(core);
   await expect(page.getByText('The code of this replica did not load.')).toHaveCount(0);
   await commit(page, 'again');
+});
+
+test('a write waits for workers whose scripts do not load, and commits when they do', async ({
+  page,
+  consoleErrors,
+}) => {
+  consoleErrors.expect(/net::ERR_FAILED/);
+  const scripts = /\/(clock|client|replica)\.worker/;
+  await page.route(scripts, (route) => route.abort());
+  await startRoom(page, 'Ana');
+  await page.evaluate(() => globalThis.synod.screen?.facilitatorActions.start());
+  await expect(page.getByText('The code of this replica did not load.').first()).toBeVisible();
+  await sendCommand(page, 'put early = 1');
+  await page.unroute(scripts);
+  await expectCommandDone(page, 'put early = 1');
 });
 
 test('a cluster works while libsodium does not arrive', async ({ page, context }) => {

@@ -41,14 +41,13 @@ import {
 
 /** An event from the epoch's workers, or `lostWrites`: the disk has lost writes that it had acknowledged. */
 export type EpochEvent =
-  | Exclude<ReplicaMachineEvent, { readonly type: 'codeMissing' }>
-  | ClientMachineEvent
+  | Exclude<ReplicaMachineEvent | ClientMachineEvent, { readonly type: 'codeMissing' }>
   | { readonly type: 'lostWrites' };
 
 /** If the initial state has not arrived after this long, the user is told. The replica still starts if it arrives. */
 const stateMsMax = 30_000;
 const noState = 'Nobody has sent the store that this cluster starts with. This tab keeps asking.';
-/** How often in an epoch a replica starts again by itself, because its code was missing and has been fetched. */
+/** How often in an epoch a replica, or a client, starts again by itself, because its code was missing and has been fetched. */
 const codeRestartsMax = 5;
 
 interface EpochParts {
@@ -85,7 +84,7 @@ export class EpochRun {
   /** Supplies the initial state; `null` before {@link begin}, and once the replica has asked for it. */
   #loadBase: BaseLoader | null = null;
   #base: StoreSnapshot | null = null;
-  #codeRestarts = 0;
+  readonly #codeRestarts = { replica: 0, client: 0 };
   #frozen = false;
   #device = faultlessDevice;
   #watched: readonly string[] = [];
@@ -114,7 +113,7 @@ export class EpochRun {
     this.#client = new ClientMachine(
       platform,
       { self, publicKey, secretKey, epoch: this.setting },
-      emit,
+      (event) => (event.type === 'codeMissing' ? void this.#restartClientWithCode() : emit(event)),
     );
   }
 
@@ -273,7 +272,7 @@ export class EpochRun {
 
   #onMachineEvent(event: ReplicaMachineEvent): void {
     if (event.type === 'condition') return this.#onCondition(event.state);
-    if (event.type === 'codeMissing') return void this.#restartWithCode();
+    if (event.type === 'codeMissing') return void this.#restartReplicaWithCode();
     if (event.type === 'waiting') this.waiting = event.waiting;
     if (event.type === 'unstored') this.lostWrites.report(event.unstored);
     this.#emit(event);
@@ -281,12 +280,18 @@ export class EpochRun {
   }
 
   /** A browser may remember a failed import, but a new worker does not. */
-  async #restartWithCode(): Promise<void> {
-    if (++this.#codeRestarts > codeRestartsMax) return;
+  async #restartReplicaWithCode(): Promise<void> {
+    if (++this.#codeRestarts.replica > codeRestartsMax) return;
     const halt = this.machine?.state;
     await refetchCode(this.#platform, ['workers', this.setting.protocol], this.#over.signal);
     // Its owner may have restarted it meanwhile.
     if (!this.#over.signal.aborted && this.machine?.state === halt) await this.restart();
+  }
+
+  async #restartClientWithCode(): Promise<void> {
+    if (++this.#codeRestarts.client > codeRestartsMax) return;
+    await refetchCode(this.#platform, ['workers'], this.#over.signal);
+    if (!this.#over.signal.aborted) this.#client.replaceWorker();
   }
 
   #record(text: string): void {

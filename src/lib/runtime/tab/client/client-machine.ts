@@ -25,8 +25,10 @@ import type { WorkerHandle } from '#runtime/platform/platform.ts';
 
 export type SettledCommand = Extract<FromClientWorker, { type: 'settled' }>;
 
-/** The events of a client for its owner: the messages of its worker, unchanged. */
-export type ClientMachineEvent = Exclude<FromClientWorker, { readonly type: 'loaded' | 'history' }>;
+/** The events of a client for its owner: the messages of its worker, or `codeMissing` if its script did not load. */
+export type ClientMachineEvent =
+  | Exclude<FromClientWorker, { readonly type: 'loaded' | 'history' }>
+  | { readonly type: 'codeMissing' };
 
 export interface ClientMachineOptions {
   /** The member whose client it is. */
@@ -39,7 +41,11 @@ export interface ClientMachineOptions {
 
 export class ClientMachine {
   readonly #platform: MemberPlatform;
-  readonly #worker: WorkerHandle;
+  readonly #emit: (event: ClientMachineEvent) => void;
+  #worker: WorkerHandle;
+  /** The messages for a worker whose script may still fail to load; `null` once the worker has sent something. */
+  #unconfirmed: ToClientWorker[] | null = [];
+  #replica: ReplicaMachine | null = null;
   readonly #windows = new FlowWindows();
   #nextId = 1;
   readonly id: ClientId;
@@ -53,13 +59,8 @@ export class ClientMachine {
     emit: (event: ClientMachineEvent) => void,
   ) {
     this.#platform = platform;
-    this.#worker = platform.startWorker('client');
-    this.#worker.onmessage = ({ data }: MessageEvent<FromClientWorker>) => {
-      if (data.type === 'read') this.#windows.confirm(data);
-      if (data.type === 'loaded') this.#loaded(data.report);
-      else if (data.type === 'history') this.#resolvePage(data.id, data.page);
-      else emit(data);
-    };
+    this.#emit = emit;
+    this.#worker = this.#startWorker();
     this.id = clientId(self, nonceAt(platform.clock.wallClock()));
     const protocol = protocolNamed(epoch.protocol);
     const n = epoch.voters.length;
@@ -75,6 +76,14 @@ export class ClientMachine {
       backupsWatchRequests: protocol.backupsWatchRequests ?? false,
       isStamping: protocol.isUnordered ?? false,
     });
+  }
+
+  /** Call this after `codeMissing`. The first worker never ran, so a new one gets all its messages. */
+  replaceWorker(): void {
+    this.#worker.terminate();
+    this.#worker = this.#startWorker();
+    for (const message of this.#unconfirmed ?? []) this.#worker.postMessage(message);
+    this.connect(this.#replica);
   }
 
   /**
@@ -109,6 +118,7 @@ export class ClientMachine {
 
   /** Connects the client directly to the tab's own replica, which has just started; `null`: it is gone. */
   connect(replica: ReplicaMachine | null): void {
+    this.#replica = replica;
     if (!replica) return this.#post({ type: 'replica', port: null });
     const [port1, port2] = this.#platform.createPorts();
     replica.connectClient(port1);
@@ -146,12 +156,29 @@ export class ClientMachine {
     this.#worker.terminate();
   }
 
+  #startWorker(): WorkerHandle {
+    const worker = this.#platform.startWorker('client');
+    worker.onmessage = ({ data }: MessageEvent<FromClientWorker>) => {
+      this.#unconfirmed = null;
+      if (data.type === 'read') this.#windows.confirm(data);
+      if (data.type === 'loaded') this.#loaded(data.report);
+      else if (data.type === 'history') this.#resolvePage(data.id, data.page);
+      else this.#emit(data);
+    };
+    worker.onerror = ({ message }) => {
+      // An error event without a message means that the worker's script did not load.
+      if (!message) this.#emit({ type: 'codeMissing' });
+    };
+    return worker;
+  }
+
   #resolvePage(id: number, page: HistoryPage): void {
     this.#pages.get(id)?.(page);
     this.#pages.delete(id);
   }
 
   #post(message: ToClientWorker): void {
+    this.#unconfirmed?.push(message);
     this.#worker.postMessage(message);
   }
 }

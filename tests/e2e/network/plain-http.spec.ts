@@ -12,6 +12,7 @@ import {
   waitCommitted,
   writeKey,
 } from '../helpers/room.ts';
+import { nextVersion } from '../helpers/upgrade.ts';
 import { listWorkerFiles, readMemberFiles } from '../helpers/worker-files.ts';
 
 const args = [...(lightLaunchOptions.args ?? []), '--host-resolver-rules=MAP synod.test 127.0.0.1'];
@@ -118,6 +119,23 @@ test('a write waits for workers whose scripts do not load, and commits when they
   await sendCommand(page, 'put early = 1');
   await page.unroute(scripts);
   await expectCommandDone(page, 'put early = 1');
+  await expect(page.getByText('A part of Synod did not load')).toBeHidden();
+});
+
+test('a replica whose protocol has gone with an upgrade asks for a reload', async ({
+  page,
+  consoleErrors,
+}) => {
+  consoleErrors.expect(/404/);
+  await page.route(`**/${present(readMemberFiles().raft[0])}`, (route) =>
+    route.fulfill({ status: 404 }),
+  );
+  await page.route('**/version.json*', (route) =>
+    route.fulfill({ json: { version: nextVersion } }),
+  );
+  await startRoom(page, 'Ana');
+  await page.evaluate(() => globalThis.synod.screen?.facilitatorActions.start());
+  await expect(page.getByText('This tab can no longer load all parts')).toBeVisible();
 });
 
 test('a cluster works while libsodium does not arrive', async ({ page, context }) => {

@@ -2,19 +2,25 @@
 import { watchLoading } from '#runtime/version/missing-chunks.ts';
 import type { WorkerKind } from './member-platform.ts';
 
+/** The replica and the client get new workers, and the clock falls back to the page's timers. */
+const handled = { isHandled: true };
+
 /** The bundler needs each `new Worker(new URL(…))` spelt out. */
 const programs: Readonly<Record<WorkerKind, () => Worker>> = {
   clock: () =>
     watchLoading(
       new Worker(new URL('../platform/clock.worker.ts', import.meta.url), { type: 'module' }),
+      handled,
     ),
   replica: () =>
     watchLoading(
       new Worker(new URL('./replica/replica.worker.ts', import.meta.url), { type: 'module' }),
+      handled,
     ),
   client: () =>
     watchLoading(
       new Worker(new URL('./client/client.worker.ts', import.meta.url), { type: 'module' }),
+      handled,
     ),
   history: () =>
     watchLoading(

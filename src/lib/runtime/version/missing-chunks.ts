@@ -5,16 +5,24 @@
 
 const reports = new EventTarget();
 
-export function reportMissingChunk(): void {
-  reports.dispatchEvent(new Event('missing'));
+interface ChunkFailure {
+  /** Whether the tab gets over the failure by itself, so that only an upgrade of the site calls for a reload. */
+  readonly isHandled: boolean;
+}
+const unhandled: ChunkFailure = { isHandled: false };
+
+export function reportMissingChunk({ isHandled } = unhandled): void {
+  reports.dispatchEvent(new Event(isHandled ? 'handled' : 'missing'));
 }
 
 /** Calls `listener` for each chunk that does not load, in the page or in a worker. Returns a function that stops this. */
-export function onMissingChunk(listener: () => void): () => void {
+export function onMissingChunk(listener: (failure: ChunkFailure) => void): () => void {
   const listening = new AbortController();
-  reports.addEventListener('missing', listener, { signal: listening.signal });
+  const { signal } = listening;
+  reports.addEventListener('missing', () => listener(unhandled), { signal });
+  reports.addEventListener('handled', () => listener({ isHandled: true }), { signal });
   // Vite wraps each `import()` of the page, and sends this event if it fails.
-  addEventListener('vite:preloadError', listener, { signal: listening.signal });
+  addEventListener('vite:preloadError', () => listener(unhandled), { signal });
   return () => listening.abort();
 }
 
@@ -30,10 +38,11 @@ export const isChunkLoadFailure = (message: string): boolean =>
   /dynamically imported module|importing a module script failed/i.test(message);
 
 /** Returns `worker`, and reports if its program does not load. The bundler needs `new Worker(new URL(…))` spelt out. */
-export function watchLoading(worker: Worker): Worker {
+export function watchLoading(worker: Worker, scriptFailure = unhandled): Worker {
   worker.addEventListener('error', ({ message }) => {
     // An error event without a message means that the worker's script did not load.
-    if (!message || isChunkLoadFailure(message)) reportMissingChunk();
+    if (!message) reportMissingChunk(scriptFailure);
+    else if (isChunkLoadFailure(message)) reportMissingChunk();
   });
   return worker;
 }

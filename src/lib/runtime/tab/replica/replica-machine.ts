@@ -260,6 +260,7 @@ export class ReplicaMachine {
           ...(message.line !== undefined && { line: message.line }),
         });
       case 'codeMissing':
+        reportMissingChunk({ isHandled: true });
         this.#halt({ why: codeMissingText, forGood: false });
         return this.#emit(message);
       case 'alive':

@@ -11,6 +11,8 @@ class UpgradeMonitor {
   note = $state<UpgradeNoteKind | null>(null);
   #dismissed: UpgradeNoteKind | null = null;
   #isPartMissing = false;
+  /** Whether a load has failed that the tab handles by itself. That needs a note only after an upgrade. */
+  #hasHandledFailure = false;
   #roomStatus: RoomVersionStatus | null = null;
   /** Numbers the version requests, so that the responses to all but the latest are ignored. */
   #requestCount = 0;
@@ -18,8 +20,9 @@ class UpgradeMonitor {
   /** Starts polling the version and watching for chunks that fail to load. Returns a function that stops both. */
   watch(): () => void {
     const timer = setInterval(() => this.#roomStatus && void this.#update(), pollMs);
-    const stop = onMissingChunk(() => {
-      this.#isPartMissing = true;
+    const stop = onMissingChunk(({ isHandled }) => {
+      if (isHandled) this.#hasHandledFailure = true;
+      else this.#isPartMissing = true;
       this.#dismissed = null;
       void this.#update();
     });
@@ -38,16 +41,18 @@ class UpgradeMonitor {
   dismiss(): void {
     this.#dismissed = this.note;
     this.#isPartMissing = false;
+    this.#hasHandledFailure = false;
     this.note = null;
   }
 
   async #update(): Promise<void> {
     const requestCount = ++this.#requestCount;
     const roomStatus = this.#roomStatus;
-    const isPartMissing = this.#isPartMissing;
-    const matters = isPartMissing || roomStatus?.isFacilitator || roomStatus?.isKeptOut;
+    const hasFailure = this.#isPartMissing || this.#hasHandledFailure;
+    const matters = hasFailure || roomStatus?.isFacilitator || roomStatus?.isKeptOut;
     const site = matters ? await siteVersion() : 'same';
     if (requestCount !== this.#requestCount) return;
+    const isPartMissing = site === 'other' ? hasFailure : this.#isPartMissing;
     const note = upgradeNoteOf({ site, isPartMissing, roomStatus });
     this.note = note === this.#dismissed ? null : note;
   }

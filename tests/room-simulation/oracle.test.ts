@@ -1,6 +1,6 @@
 /** The fuzzer's oracle finds faults that are planted in the product, and raises no false alarm. */
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { pbft } from '#protocols/pbft/protocol.ts';
+import { pbftOutline } from '#protocols/pbft/outline.ts';
 import { Service } from '#protocols/shared/contract/service/service.ts';
 import { KeyValueStore } from '#protocols/shared/contract/service/state-machine.ts';
 import type { GroupClusterReport, GroupReplicaReport } from '#runtime/hall/group-messages.ts';
@@ -114,7 +114,7 @@ test.each([
 test('a lie that waits for the next view, and says that it waits for a message, is found', async () => {
   const plan = '1 pbft wifi -complaints; Ana, Ben, Cleo, Dan; cut 3 0 500, write 3 0 8000';
   expect((await play(plan)).failure).toBeNull();
-  vi.spyOn(pbft, 'neverRejoinsView', 'get').mockReturnValue(undefined as never);
+  vi.spyOn(pbftOutline, 'neverRejoinsView', 'get').mockReturnValue(undefined as never);
   expect((await play(plan)).failure?.message).toMatch(/^first lie: .* waits for the next message$/);
 });
 

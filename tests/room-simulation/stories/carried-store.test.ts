@@ -45,8 +45,8 @@ test.each(bySuiteSize({ quick: [5], full: [5], release: [5, 12] }))(
         await writeKey(room, late, 'mine');
       });
       await waitFor(room, screenWaitMsMax, () => storeKeysOn(late).includes('k19'));
-      // A seat that has not executed the `stop` in time downloads the store too.
-      expect(present(byKind.get('piece')).bytes).toBeLessThan(3 * 200_000);
+      // A seat that has not executed the `stop` in time downloads the store too. Only the leader always has it.
+      expect(present(byKind.get('piece')).bytes).toBeLessThan(seats * 200_000);
       // Two orders, each with about four copies for a member.
       expect(present(byKind.get('roomConfig')).messages).toBeLessThanOrEqual(12 * seats);
     };

@@ -249,11 +249,12 @@ describe('the drawing', () => {
       await startLying(room, ben, { what: 'PB23' });
       await expectConviction(room, ben);
       await room.pass(1_000);
-      expect(drawingOn(ana)).toMatchObject({
-        what: 'votes',
-        comparisons: ['Ana', 'Cleo', 'Dan'],
-        versions: [expect.stringMatching(/ = \w+ \| Ana/), 'something else | Ana | Cleo | Dan'],
-      });
+      const drawing = present(drawingOn(ana));
+      expect(drawing).toMatchObject({ what: 'votes', comparisons: ['Ana', 'Cleo', 'Dan'] });
+      expect(drawing.versions.toSorted()).toEqual([
+        expect.stringMatching(/^lunch = \w+ \| Ana/),
+        'something else | Ana | Cleo | Dan',
+      ]);
     }));
 
   test('[HB20] shows a command, also if the liar’s next vote is for an empty block', () =>

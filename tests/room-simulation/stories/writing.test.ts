@@ -80,9 +80,18 @@ async function writesDuring(room: SimulatedRoom, ms: number) {
   return writes.filter(({ command }) => isSample(command));
 }
 
+/** The writes of so many turns. It begins half a turn after a write, so that none falls on an edge. */
+async function writesInTurns(room: SimulatedRoom, turns: number) {
+  const submit = vi.spyOn(EpochRun.prototype, 'submit');
+  await waitFor(room, 2 * turnMs, () => submit.mock.calls.length > 0);
+  submit.mockRestore();
+  await room.pass(turnMs / 2);
+  return writesDuring(room, turns * turnMs);
+}
+
 /** The room writes once in each of so many turns, and each of `writers` takes part. */
 async function expectTurns(room: SimulatedRoom, turns: number, writers: readonly Person[]) {
-  const writes = await writesDuring(room, turns * turnMs);
+  const writes = await writesInTurns(room, turns);
   expect(writes).toHaveLength(turns);
   for (const [i, { command }] of writes.slice(1).entries())
     expect(command).not.toEqual(present(writes[i]).command);
@@ -149,7 +158,7 @@ describe('turns', () => {
       async (room) => {
         await room.pass(3 * turnMs);
         for (const { tab } of room.people) tab.setHidden(true);
-        const writes = await writesDuring(room, 9 * turnMs);
+        const writes = await writesInTurns(room, 9);
         expect(writes).toHaveLength(9);
         expect(new Set(writes.map(({ by }) => by)).size).toBe(people + bots);
       },

@@ -34,6 +34,7 @@ import {
   replicaSummaryOf,
   viewOf,
 } from '../helpers/screen.ts';
+import { waitForLessons } from '../helpers/lessons.ts';
 import { replayFile, saveRun } from '../helpers/saved-run.ts';
 import {
   expectOnScreens,
@@ -180,7 +181,7 @@ describe('the generals', () => {
   test('in the lesson, a commander who lies and orders with one press gives two orders', () =>
     inLobby(
       async (room, [ana]) => {
-        const lessons = present(ana.screen?.lessons);
+        const lessons = await waitForLessons(room, ana);
         const choice = { lesson: 'whom-do-you-believe' };
         const start = { choice, isScored: false, isByName: false, holder: null };
         void lessons.controls.dispatch({ type: 'start', ...start });

@@ -83,7 +83,7 @@ async function writesDuring(room: SimulatedRoom, ms: number) {
 /** The writes of so many turns. It begins half a turn after a write, so that none falls on an edge. */
 async function writesInTurns(room: SimulatedRoom, turns: number) {
   const submit = vi.spyOn(EpochRun.prototype, 'submit');
-  await waitFor(room, 2 * turnMs, () => submit.mock.calls.length > 0);
+  await waitFor(room, screenWaitMsMax, () => submit.mock.calls.length > 0);
   submit.mockRestore();
   await room.pass(turnMs / 2);
   return writesDuring(room, turns * turnMs);

@@ -71,6 +71,13 @@ describe('loading', () => {
       expect([wall, ben, cleo].map(hasLessons)).toEqual([true, false, false]);
     }));
 
+  test('a remote that does not lead yet loads the lessons, because its screen needs them', () =>
+    inClass(async (room, [, ben]) => {
+      present(ben.screen).seatChoice.setRemote(true);
+      await expectOnScreens(room, [ben], screenOn, 'remote');
+      await waitForLessons(room, ben);
+    }));
+
   test('a demo commits before it loads the lessons', () =>
     SimulatedRoom.play(1, async (room) => {
       const ana = await pressRun(room, 'raft', ['blocked', 'blocked']);

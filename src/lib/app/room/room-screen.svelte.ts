@@ -488,6 +488,8 @@ export class RoomScreen {
     const suggestion = this.#suggestions.update(picture, this.#platform.clock.now());
     this.view = this.filterText({ ...picture, suggestion });
     this.seatChoice.refresh();
+    // The remote's screen needs the lessons, also while this device does not lead.
+    if (this.seatChoice.isRemote) this.lessonsLoader.load();
     this.timeTravel.publish();
     // Update the DOM synchronously, so that the measured cost of a redraw includes the rendering.
     flushSync();

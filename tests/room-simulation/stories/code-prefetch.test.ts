@@ -7,7 +7,7 @@ import { isFullSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { venues } from '../world/venue.ts';
-import { requestEpoch, startNextEpoch, writeKey } from './helpers/actions.ts';
+import { press, requestEpoch, startNextEpoch, writeKey } from './helpers/actions.ts';
 import { splitIntoGroups } from './helpers/groups.ts';
 import { becomeWall, pressNext, startLesson } from './helpers/lessons.ts';
 import { guestOf, sessionOf, viewOf } from './helpers/screen.ts';
@@ -25,6 +25,7 @@ const agenda: Agenda = {
 };
 
 const hasCode = ({ browser }: Person): boolean => browser.code.has('page', 'workers');
+const conditionOn = (person: Person) => sessionOf(person).machine?.condition;
 const hasBegun = ({ device }: Person): boolean => (device.downlink?.bytes ?? 0) > 30_000;
 
 function inHall(story: (room: SimulatedRoom) => Promise<void>): Promise<void> {
@@ -115,9 +116,23 @@ test('a replica whose code does not load says so, and starts by itself when the 
     // The tab retries the download, and not the worker: each start takes an incarnation.
     const { incarnation } = present(sessionOf(ben).run?.machine);
     ben.browser.code.isUnreachable = false;
-    await expectOnScreens(room, [ben], (on) => sessionOf(on).machine?.condition, 'running');
+    await expectOnScreens(room, [ben], conditionOn, 'running');
     expect(sessionOf(ben).run?.machine?.incarnation).toBe(incarnation + 1);
     await writeKey(room, ben, 'lunch');
+  }));
+
+test('a replica still starts by itself after its owner has tried many times in vain', () =>
+  underRaft(async (room) => {
+    const ben = present(room.people[1]);
+    ben.browser.code.isUnreachable = true;
+    requestEpoch(room.founder, { protocol: 'pbft' });
+    for (let i = 0; i < 6; i++) {
+      await expectOnScreens(room, [ben], conditionOn, 'halted');
+      await press(room, ben, 'Restart');
+      await room.pass(2_000);
+    }
+    ben.browser.code.isUnreachable = false;
+    await expectOnScreens(room, [ben], conditionOn, 'running');
   }));
 
 if (isFullSize) {

@@ -282,11 +282,13 @@ export class EpochRun {
 
   /** A browser may remember a failed import, but a new worker does not. */
   async #restartWithCode(): Promise<void> {
-    if (++this.#codeRestarts > codeRestartsMax) return;
+    if (this.#codeRestarts >= codeRestartsMax) return;
     const halt = this.machine?.state;
     await refetchCode(this.#platform, ['workers', this.setting.protocol], this.#over.signal);
     // Its owner may have restarted it meanwhile.
-    if (!this.#over.signal.aborted && this.machine?.state === halt) await this.restart();
+    if (this.#over.signal.aborted || this.machine?.state !== halt) return;
+    this.#codeRestarts++;
+    await this.restart();
   }
 
   #record(text: string): void {

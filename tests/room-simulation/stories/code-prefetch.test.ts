@@ -15,7 +15,13 @@ import { expectOnScreens, plainDevices, screenWaitMsMax, waitFor } from './helpe
 
 /** A phone needs several seconds for it. */
 const page = Array.from({ length: 20 }, (_, i) => `page ${i}`);
-const parts = { page, workers: ['workers'], raft: ['raft'], pbft: ['pbft', 'libsodium'] };
+const parts = {
+  page,
+  workers: ['workers'],
+  raft: ['raft'],
+  pbft: ['pbft', 'libsodium'],
+  bls: ['bls'],
+};
 const files = Object.values(parts).flat();
 const code = { parts, bytes: Object.fromEntries(files.map((path) => [path, 30_000])) };
 const agenda: Agenda = {
@@ -131,6 +137,17 @@ test('a replica still starts by itself after its owner has tried many times in v
       await press(room, ben, 'Restart');
       await room.pass(2_000);
     }
+    ben.browser.code.isUnreachable = false;
+    await expectOnScreens(room, [ben], conditionOn, 'running');
+  }));
+
+test('a replica that lacks only the code of BLS starts by itself when that has come', () =>
+  underRaft(async (room) => {
+    const ben = present(room.people[1]);
+    ben.browser.code.isUnreachable = true;
+    requestEpoch(room.founder, { protocol: 'hotstuff', switches: ['aggregate-certificates'] });
+    await expectOnScreens(room, [ben], conditionOn, 'halted');
+    await room.pass(30_000);
     ben.browser.code.isUnreachable = false;
     await expectOnScreens(room, [ben], conditionOn, 'running');
   }));

@@ -1,6 +1,5 @@
 /** Workers and their ports. The programs are the real ones. */
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
-import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { Platform, WorkerHandle } from '#runtime/platform/platform.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import { ClientProcess } from '#runtime/tab/client/client-process.ts';
@@ -14,6 +13,7 @@ import {
   type ToReplicaWorker,
 } from '#runtime/tab/worker-messages.ts';
 import type { WorkerKind } from '#runtime/tab/member-platform.ts';
+import type { CodePart } from '#runtime/version/member-files.ts';
 import type { SimulatedCodeCache } from './code-cache.ts';
 import type { AnsweredGet } from './device.ts';
 import { SimulatedThread } from './thread.ts';
@@ -98,9 +98,9 @@ type Program = (
 const programs: Readonly<Record<WorkerKind, Program>> = {
   clock: ({ clock }, post) => createClockWorkerHandler(clock, () => post(null)),
   replica(platform, post, thread, code) {
-    let protocol: RoomProtocolName[] = [];
+    let parts: CodePart[] = [];
     const load: Platform['load'] = async (importing) => {
-      await new Promise<void>((resolve, reject) => code.load(protocol, resolve, reject));
+      await new Promise<void>((resolve, reject) => code.load(parts, resolve, reject));
       return platform.load(importing);
     };
     const replica = new ReplicaProcess({ ...platform, load }, (message) =>
@@ -109,7 +109,10 @@ const programs: Readonly<Record<WorkerKind, Program>> = {
     thread.device.replicas.add(replica);
     thread.onEnd(() => thread.device.replicas.delete(replica));
     return (data: ToReplicaWorker) => {
-      if (data.type === 'boot') protocol = [data.epoch.protocol];
+      if (data.type === 'boot') {
+        const { protocol, shareKeys } = data.epoch;
+        parts = shareKeys.length > 0 ? [protocol, 'bls'] : [protocol];
+      }
       replica.onMessage(data);
     };
   },

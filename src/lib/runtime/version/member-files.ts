@@ -6,9 +6,10 @@ import type { RoomProtocolName } from '#protocols/registry.ts';
  * - `page`: what a member's page needs in addition to what a guest in the hall has loaded
  * - `workers`: what the clock, client and replica workers need to start
  * - a protocol's name: its core, its pictures, and the libraries of its signatures
+ * - `bls`: what a replica needs in an epoch with aggregate signatures
  * - `lessons`: what a member needs to play a lesson
  */
-export type CodePart = 'page' | 'workers' | 'lessons' | RoomProtocolName;
+export type CodePart = 'page' | 'workers' | 'bls' | 'lessons' | RoomProtocolName;
 
 /** The files of each part, as paths from the site's root. Parts overlap. `all` has every file that a member may need. */
 export type MemberFiles = Readonly<Record<CodePart | 'all', readonly string[]>>;

@@ -85,9 +85,9 @@ function memberFilesOf(chunks: ReadonlyMap<string, Chunk>): MemberFiles {
   });
   const lessons = without(filesFor(lessonModules, ofPage), inRoom);
   const protocols = Object.fromEntries(protocolParts) as Record<RoomProtocolName, string[]>;
-  const parts = { page, workers, ...protocols, lessons };
-  const everything = [...Object.values(parts).flat(), ...filesFor(blsModules, ofReplica)];
-  return { ...parts, all: without(everything, []) };
+  const bls = without(filesFor(blsModules, ofReplica), inRoom);
+  const parts = { page, workers, ...protocols, lessons, bls };
+  return { ...parts, all: without(Object.values(parts).flat(), []) };
 }
 
 /** Each of `paths` once, except `others`. */

@@ -284,7 +284,9 @@ export class EpochRun {
   async #restartWithCode(): Promise<void> {
     if (this.#codeRestarts >= codeRestartsMax) return;
     const halt = this.machine?.state;
-    await refetchCode(this.#platform, ['workers', this.setting.protocol], this.#over.signal);
+    const { protocol, shareKeys } = this.setting;
+    const bls = shareKeys.length > 0 ? (['bls'] as const) : [];
+    await refetchCode(this.#platform, ['workers', protocol, ...bls], this.#over.signal);
     // Its owner may have restarted it meanwhile.
     if (this.#over.signal.aborted || this.machine?.state !== halt) return;
     this.#codeRestarts++;

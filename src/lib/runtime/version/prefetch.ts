@@ -40,9 +40,8 @@ async function filesOf(parts: Parts): Promise<readonly string[]> {
 
 async function readList(): Promise<MemberFiles> {
   try {
-    return JSON.parse(
-      await (await download(memberFilesPathOf(buildVersion))).text(),
-    ) as MemberFiles;
+    const bytes = await download(memberFilesPathOf(buildVersion));
+    return JSON.parse(new TextDecoder().decode(bytes)) as MemberFiles;
   } catch (error) {
     list = null;
     throw error;
@@ -58,8 +57,8 @@ function downloadOnce(path: string): Promise<unknown> {
   return started;
 }
 
-async function download(path: string, options?: RequestInit): Promise<Blob> {
+async function download(path: string, options?: RequestInit): Promise<ArrayBuffer> {
   const response = await fetch(path, options);
   if (!response.ok) throw new Error(`${path} is missing.`);
-  return response.blob();
+  return response.arrayBuffer();
 }

@@ -153,7 +153,7 @@ function suspendProposal({ state }: HotStuff, message: ProposalMessage): void {
     setting.rotation.type === 'reputation' || leaderOf(view, null, setting) === statement.signer;
   if (block.view !== view || !mayLead) return;
   if (suspendedProposal) return;
-  state.suspendedProposal = { statement, block, tc, decided };
+  state.suspendedProposal = { statement, block, tc, decided, isRelayed: false };
 }
 
 /** Takes up the suspended proposal if its parent has arrived (C12). Called after every step. */
@@ -161,7 +161,8 @@ export function resumeProposal(hotStuff: HotStuff): void {
   const { suspendedProposal, nodes } = hotStuff.state;
   if (!suspendedProposal || !nodes.has(suspendedProposal.block.justify.block)) return;
   hotStuff.state.suspendedProposal = null;
-  onProposal(hotStuff, { type: 'PROPOSAL', ...suspendedProposal });
+  const { statement, block, tc, decided } = suspendedProposal;
+  onProposal(hotStuff, { type: 'PROPOSAL', statement, block, tc, decided });
 }
 
 function refuseProposal(
@@ -368,17 +369,21 @@ function isCertified({ phase, view }: Vote, { highQC, lock }: HotStuff['state'])
 // An equivocating leader sends different blocks to different replicas, so none of them holds both signed proposals. A
 // replica that sees votes for another block therefore relays its own copy, which completes the evidence (E1).
 
-/** Relays the received proposal if a certificate or a vote is for another block. It does so at most once in a view. */
+/**
+ * Relays the received proposal if a certificate or a vote is for another block. It does so once while the proposal waits for
+ * its parent, because the view may end meanwhile, and once afterwards.
+ */
 function relayIfConflicting(
   hotStuff: HotStuff,
   voted: Readonly<Pick<Vote, 'view' | 'block'>>,
 ): void {
   const { state } = hotStuff;
-  const { firstProposal } = state;
-  if (!firstProposal || firstProposal.isRelayed) return;
-  if (firstProposal.view !== voted.view || firstProposal.digest === voted.block) return;
-  state.firstProposal = { ...firstProposal, isRelayed: true };
-  const message: HotStuffMessage = { type: 'HEARD', statement: firstProposal.statement };
+  const proposal = state.firstProposal ?? state.suspendedProposal;
+  if (!proposal || proposal.isRelayed) return;
+  const { statement } = proposal;
+  if (statement.body.view !== voted.view || statement.body.block === voted.block) return;
+  proposal.isRelayed = true;
+  const message: HotStuffMessage = { type: 'HEARD', statement };
   send(hotStuff, otherVoters(state), message);
 }
 

@@ -36,6 +36,8 @@ interface SuspendedProposal {
   readonly block: Block;
   readonly tc: TimeoutCertificate | null;
   readonly decided: Certificate | null;
+  /** Whether it was relayed to expose an equivocating leader. */
+  isRelayed: boolean;
 }
 
 /** A checkpoint with its proof: the certificate is for `block`, which names the checkpoint. */
@@ -125,7 +127,7 @@ export interface HotStuffState {
     readonly view: number;
     readonly digest: string;
     readonly statement: Signed<Proposal>;
-    readonly isRelayed: boolean;
+    isRelayed: boolean;
   } | null;
   /** At most one proposal, of `view`, that waits for its parent (C12). */
   suspendedProposal: SuspendedProposal | null;

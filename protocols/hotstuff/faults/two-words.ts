@@ -13,9 +13,11 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Event } from '#protocols/shared/contract/replica.ts';
 import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { jsonSizeOf } from '#protocols/shared/kit/answer-sizes.ts';
+import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import type { HotStuffNote } from '../events.ts';
-import type { HotStuffMessage } from '../messages.ts';
-import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
+import type { Block, HotStuffMessage } from '../messages.ts';
 import { type HotStuffEffect, syncInfoOf } from '../state.ts';
 import { hotStuffLie } from './lie-ids.ts';
 import {
@@ -30,16 +32,30 @@ import {
 /** The liar stops after this many reads for each replica. With leaders by reputation, its turn may never come. */
 const readsPerVoterMax = 4;
 
-/** Whether the pool has a request that is in no certified block. The replica would put it into its next one. */
-function hasUnproposedRequests({ requests, highQCBlock, lastCommitted }: Liar['state']): boolean {
-  const proposed: Batch[] = [];
+/** The certified blocks that are not committed yet, the oldest first. */
+function uncommittedBlocks({ highQCBlock, lastCommitted }: Liar['state']): Block[] {
+  const blocks: Block[] = [];
   for (
     let node = highQCBlock;
     node?.block && node.height > lastCommitted.height;
     node = node.parent
   )
-    proposed.push(node.block.batch);
-  return !requests.roundRobin(proposed).next().done;
+    blocks.unshift(node.block);
+  return blocks;
+}
+
+/** Whether the pool has a request that is in no certified block. The replica would put it into its next one. */
+function hasUnproposedRequests(state: Liar['state']): boolean {
+  const proposed = uncommittedBlocks(state).map(({ batch }) => batch);
+  return !state.requests.roundRobin(proposed).next().done;
+}
+
+/** The blocks below `block`, if they fit one message. A victim that lacks one could not take `block` before its view ends. */
+function ancestorsOf({ justify }: Block, { state }: Liar): HotStuffMessage[] {
+  const blocks = uncommittedBlocks(state);
+  const fits =
+    blocks.length <= limits.blocksPerMessageMax && jsonSizeOf(blocks) <= listBytesMax / 2;
+  return blocks.length > 0 && fits ? [{ type: 'BLOCKS', blocks, lastQC: justify }] : [];
 }
 
 /** The most events with requests that the liar holds back. Clients repeat the others. */
@@ -92,8 +108,14 @@ function awaitTurn(
 /**
  * Holds back the liar's votes of `view` until a victim has echoed a probe. Otherwise the first block may be certified
  * before the second arrives, and then nobody compares them.
+ *
+ * @param first messages that the victims get before the probe
  */
-function voteAfterEcho(view: number, victims: readonly ReplicaId[]): HotStuffLie {
+function voteAfterEcho(
+  view: number,
+  victims: readonly ReplicaId[],
+  first: readonly HotStuffMessage[] = [],
+): HotStuffLie {
   let heldVotes: HotStuffEffect[] | null = [];
   let hasProbed = false;
   return (event, step) => {
@@ -110,7 +132,8 @@ function voteAfterEcho(view: number, victims: readonly ReplicaId[]): HotStuffLie
       effect.message.statement.body.view === view;
     const effects = step(event);
     heldVotes.push(...effects.filter(isVote));
-    const probes = hasProbed ? [] : sendTo(victims, { type: 'PROBE', tag: view, isReply: false });
+    const probe = { type: 'PROBE', tag: view, isReply: false } as const;
+    const probes = hasProbed ? [] : [...first, probe].flatMap((one) => sendTo(victims, one));
     hasProbed = true;
     return [...effects.filter((effect) => !isVote(effect)), ...probes];
   };
@@ -153,7 +176,7 @@ export const tellTwoWords: LieKind = signedTwoWordsLie(
       if (!isProposal(message, liar)) return null;
       const block = withSecondWrite(message.block, writes);
       if (block && !dispute.hasBegun()) {
-        const voting = voteAfterEcho(block.view, writes.victims);
+        const voting = voteAfterEcho(block.view, writes.victims, ancestorsOf(block, liar));
         stage = withCertificateSent(block.view, writes.victims, liar, voting);
       }
       return block && withBlock(message, block, liar);

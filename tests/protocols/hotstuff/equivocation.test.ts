@@ -22,6 +22,17 @@ import { HotStuffTestCluster } from './test-cluster.ts';
 const one: Block = blockOf(1, null);
 const other: Block = blockOf(1, null, { batch: batch(1) });
 
+test('[E1] it also shows a proposal whose parent it lacks, once', () => {
+  const bench = new HotStuffTestBench();
+  const mine = blockOf(2, one);
+  const theirs = blockOf(2, one, { batch: batch(2) });
+  bench.propose(mine);
+  expect(bench.state.suspendedProposal).not.toBeNull();
+  const heard = sentOfType(bench.propose(blockOf(3, theirs)), 'HEARD');
+  expect(heard.map(({ statement }) => statement)).toEqual([proposalOf(mine).statement]);
+  expect(sentOfType(bench.propose(blockOf(3, theirs)), 'HEARD')).toEqual([]);
+});
+
 test('[HB1] [E1] after a certificate for another block, it shows the others the proposal that it received, once', () => {
   const bench = new HotStuffTestBench();
   bench.propose(one);

@@ -4,7 +4,11 @@
  */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { memberFilesPathOf, type MemberFiles } from '#runtime/version/member-files.ts';
+import {
+  isSodiumFile,
+  memberFilesPathOf,
+  type MemberFiles,
+} from '#runtime/version/member-files.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
@@ -58,8 +62,11 @@ const filesOf = (page: Page): Promise<string[]> =>
 /** Waits until a guest has fetched the code of members. Resolves to a check that it has needed no other file since. */
 async function expectPrefetch(guest: Page): Promise<() => Promise<void>> {
   const list = readFileSync(`build/${memberFilesPathOf(builtVersion())}`, 'utf8');
-  const { page, workers } = JSON.parse(list) as MemberFiles;
-  await expect.poll(() => filesOf(guest)).toEqual(expect.arrayContaining([...page, ...workers]));
+  const needed = (JSON.parse(list) as MemberFiles).all.filter((path) => !isSodiumFile(path));
+  // The page and the workers come first, and the rest after one more pause.
+  await expect
+    .poll(() => filesOf(guest), { timeout: 30_000 })
+    .toEqual(expect.arrayContaining(needed));
   const fetched = new Set(await filesOf(guest));
   return async () => expect(new Set(await filesOf(guest))).toEqual(fetched);
 }

@@ -140,7 +140,8 @@ test('the oldest steps are dropped, and the rest stays where it was', () => {
   const drawn = new DiagramScreen(8, { writes: bySuiteSize({ quick: 20, full: 100 }), pointsMax });
   drawn.runUntil(4_000);
   const before = drawn.chart.points.at(-1);
-  drawn.runUntil(7_000);
+  // A busy replica shows a sample of its steps, so it takes a while to replace all points.
+  drawn.runUntil(bySuiteSize({ quick: 7_000, full: 16_000 }));
   expect(drawn.chart.points.length).toBeLessThanOrEqual(pointsMax);
   expect(drawn.chart.points[0]?.row).toBeGreaterThan(before?.row ?? Infinity);
   const [first] = drawn.chart.points;

@@ -20,6 +20,8 @@ type GroupProtocol = (typeof groupProtocols)[number];
 export const groupNames = ['Ben', 'Cleo', 'Dan', 'Eva', 'Finn'];
 /** Each person writes this often, so the group gets one write a second. */
 const writeEveryMs = 5_000;
+/** After the first measurement, a phone may still be fetching the rest of the code for this long, in ms. */
+const settleMs = 15_000;
 
 interface Phone {
   readonly page: Page;
@@ -85,6 +87,8 @@ async function measurePhones(phones: readonly Phone[]): Promise<ResultRow> {
   const pages = phones.map(({ page }) => page);
   const kBs = await Promise.all(phones.map(({ page, kB }) => waitForFirstCommit(page).then(kB)));
   const kBUntilHall = median(phones.map((phone) => phone.kBUntilHall));
+  const percentOfACoreAtFirst = await cpuPercentPerPage(pages);
+  await present(pages[0]).waitForTimeout(settleMs);
   const percentOfACoreByItself = await cpuPercentPerPage(pages);
   for (const [i, page] of pages.entries()) {
     const firstMs = (i * writeEveryMs) / pages.length;
@@ -93,6 +97,7 @@ async function measurePhones(phones: readonly Phone[]): Promise<ResultRow> {
   return {
     kBUntilCommit: median(kBs),
     kBOfThemAfterHall: median(kBs) - kBUntilHall,
+    percentOfACoreAtFirst,
     percentOfACoreByItself,
     percentOfACoreWithPeople: await cpuPercentPerPage(pages),
   };

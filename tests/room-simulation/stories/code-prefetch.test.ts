@@ -100,6 +100,25 @@ function underRaft(story: (room: SimulatedRoom) => Promise<void>): Promise<void>
   });
 }
 
+test('the rest waits while an epoch starts', () =>
+  SimulatedRoom.play(
+    1,
+    async (room) => {
+      await room.start({
+        protocol: 'raft',
+        pace: 'wifi',
+        switches: [],
+        people: plainDevices(2),
+        bots: 0,
+      });
+      const hasRest = ({ browser }: Person): boolean => browser.code.has('pbft');
+      await room.pass(7_000);
+      expect(room.people.map(hasRest)).toEqual([false, false]);
+      await waitFor(room, 30_000, () => room.people.every(hasRest));
+    },
+    { ...venues.classroom, code: { ...code, parts: { ...parts, page: [], all: parts.pbft } } },
+  ));
+
 test('an idle room fetches the rest, so that it can change its protocol without the server', () =>
   underRaft(async (room) => {
     const caches = room.people.map(({ browser }) => browser.code);

@@ -9,7 +9,7 @@ import { buildVersion } from './version.ts';
 type Parts = readonly (keyof MemberFiles)[];
 
 /** The downloads of this page that have succeeded or are under way, by path. */
-const downloads = new Map<string, Promise<unknown>>();
+const downloads = new Map<string, Promise<void>>();
 let list: Promise<MemberFiles> | null = null;
 
 /** Downloads the files of these parts side by side. Rejects if one fails. */
@@ -48,10 +48,11 @@ async function readList(): Promise<MemberFiles> {
   }
 }
 
-function downloadOnce(path: string): Promise<unknown> {
+function downloadOnce(path: string): Promise<void> {
   const known = downloads.get(path);
   if (known) return known;
-  const started = download(path);
+  // The map must not keep the file's bytes.
+  const started = download(path).then(() => undefined);
   downloads.set(path, started);
   started.catch(() => downloads.delete(path));
   return started;

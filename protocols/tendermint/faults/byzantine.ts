@@ -348,8 +348,9 @@ const tellTwoWords: LieKind = proposeOrVoteTwice(
   { id: tendermintLie.twoWords, convictedBy: ['E1', 'E2', 'E14'] },
   {
     leads(liar) {
-      const { n, round } = liar.state.currentHeight;
-      return proposerOf(n, round, liar) === liar.self;
+      const { n, round, said } = liar.state.currentHeight;
+      // A proposer that has proposed has used its turn, so the next one must hear of the write.
+      return proposerOf(n, round, liar) === liar.self && !said.PROPOSAL;
     },
     isProposal,
     secondVersion(message, writes, liar) {

@@ -66,6 +66,8 @@ const tellTwoWords: LieKind = twoWordsLie(
       tellsWords: false,
       messages() {
         isCampaigning = true;
+        // A replica that has looked for a leader alone is rounds ahead, and would sit out the others' election.
+        Object.assign(state.vote, { round: 0 });
         const leader = voters.filter((id) => id === state.leaderId);
         return send(leader, { type: 'FollowerInfo', acceptedEpoch: state.currentTerm + 1 });
       },

@@ -38,7 +38,10 @@ async function leaveAndReturn(room: SimulatedRoom, person: Person, fault: keyof 
   await room.pass(4_000);
 }
 
-describe.each(bySuiteSize({ quick: ['pbft' as const], full: protocolRows(protocolsWithLies) }))(
+// Zab's liar must win an election, and Tendermint's may have used its turn to propose.
+const rowsAfterFaults = protocolRows(protocolsWithLies, ['zab', 'tendermint']);
+
+describe.each(bySuiteSize({ quick: ['pbft' as const], full: rowsAfterFaults }))(
   '%s',
   (protocol) => {
     const rules = { protocol, seats: Math.max(3, seatsForOneFault(protocol)), keepWriting: true };

@@ -17,7 +17,7 @@ export const storedFormats = {
   savedRun: { name: 'saved run', version: 4 },
   transcript: { name: 'transcript', version: 3 },
   /** A script in a URL. Raise the version also when the simulator plays the same script differently. */
-  scriptLink: { name: 'link', version: 7 },
+  scriptLink: { name: 'link', version: 8 },
 } as const satisfies Record<string, StoredFormat>;
 
 /**

@@ -24,8 +24,8 @@ async function releaseBytesOf(files: readonly string[]): Promise<number> {
 }
 
 for (const [screen, url, allBytesMax] of [
-  ['the home page', '/', 640_000],
-  ['a scanned link', '/#/r/K7PQ2X', 770_000],
+  ['the home page', '/', 610_000],
+  ['a scanned link', '/#/r/K7PQ2X', 753_000],
 ] as const) {
   test(
     `${screen} takes less than 100 kB until its text and its form show, and loads the rest then`,

@@ -1,6 +1,6 @@
 /** Follows the steps of "Your first workshop". It fails if the guide and a screen differ in a label or a quotation. */
 import { readFileSync } from 'node:fs';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import type { LanAddress } from '#signaling/rules/lan-address.ts';
 import { expect } from '../../e2e/helpers/expect.ts';
 import { buttonNamed, press } from '../../e2e/helpers/room.ts';
@@ -21,6 +21,12 @@ const expectQuotation = (page: Page, text: string) =>
   expect(page.locator('body')).toContainText(fromGuide(text));
 const shootWall = (page: Page) => shootAtSize(page, 1280, 720);
 const shootPhone = (page: Page) => shootAtSize(page, 360, 640);
+
+/** A step may end, or a role may move on, before the press. Like {@link press}, it needs the tab in front. */
+async function pressIfStillThere(button: Locator): Promise<void> {
+  await button.page().bringToFront();
+  await button.click({ timeout: 500 }).catch(() => undefined);
+}
 
 /** A wall ignores *Next* for a moment after each change of its page. */
 const readingMs = 2_000;
@@ -62,9 +68,7 @@ async function playLesson(room: Classroom): Promise<void> {
     for (const [i, phone] of phones.entries()) {
       const answers = await phone.locator('.answers button:enabled').all();
       const turn = phone.getByRole('region', { name: 'Now' }).locator('button.primary');
-      const button = answers[i % answers.length] ?? turn;
-      // The step may end before the press.
-      await button.click({ timeout: 500 }).catch(() => undefined);
+      await pressIfStillThere(answers[i % answers.length] ?? turn);
     }
     await expect(buttonNamed(wall, 'Show a simulated run')).toHaveCount(0);
     if (await nextButton(wall, stillPage).isVisible()) await readAndPressNext(room, stillPage);
@@ -93,11 +97,7 @@ async function playExperiment({ wall, phones }: Classroom, instruction: string):
   await expect(wall.getByText(instruction)).toBeVisible();
   await expect(wall.getByText('0 of 2 done')).toBeVisible();
   while (!(await wall.getByText(fromGuide('2 of 2 done')).isVisible())) {
-    // The role may move on before the press.
-    for (const phone of phones)
-      await roleButtonOn(phone)
-        .click({ timeout: 500 })
-        .catch(() => undefined);
+    for (const phone of phones) await pressIfStillThere(roleButtonOn(phone));
   }
 }
 

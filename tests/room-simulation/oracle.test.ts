@@ -6,7 +6,7 @@ import { KeyValueStore } from '#protocols/shared/contract/service/state-machine.
 import type { GroupClusterReport, GroupReplicaReport } from '#runtime/hall/group-messages.ts';
 import { GroupReporter } from '#runtime/groups/reporter.ts';
 import { hallWriteLimits } from '#runtime/hall/write-queue.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { ClusterStarter } from '#ui/panels/facilitator/cluster-starter.ts';
 import { present } from '../setup/present.ts';
 import { bySuiteSize } from '../setup/suite-size.ts';

@@ -31,6 +31,7 @@ const layers = [
   ['src/lib/runtime/mesh/'],
   ['src/lib/runtime/tab/'],
   ['src/lib/runtime/room/'],
+  ['src/lib/runtime/cluster/'],
   ['src/lib/runtime/groups/'],
   ['src/lib/runtime/connection/'],
   ['src/lib/runtime/replay/'],

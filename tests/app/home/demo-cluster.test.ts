@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { loadScenario } from '#ui/screens/alone/scenarios.ts';
 import { DemoCluster } from '#app/home/cluster/demo-cluster.ts';
 import { featuredScenarios } from '#app/home/featured-scenarios.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 
 /** Enough for an election and some writes with the timing profile `lecture`, in ticks. */

@@ -5,7 +5,7 @@ import { expect } from './expect.ts';
 import { waitTimeoutMs } from './timeout.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
 declare global {
   var synod: InspectedApp;

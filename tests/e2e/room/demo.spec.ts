@@ -3,7 +3,7 @@
  * seat and which right is in room-simulation/stories/demo.test.ts.
  */
 import { chromium, type Page } from '@playwright/test';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { chromiumLaunchOptions } from '../../setup/chromium.ts';
 import { present } from '../../setup/present.ts';
 import { controlButton, pressInRoomMenu } from '../helpers/controls.ts';

@@ -1,6 +1,6 @@
 /** Compares the faces on each screen with the cores in their workers. */
 import { facesOf, describeFace, type Face } from '#ui/cluster/model/faces.ts';
-import { hasNoNews, isSeatAlive } from '#ui/cluster/model/seat-view.ts';
+import { hasNoNews, isSeatAlive } from '#runtime/cluster/seat-view.ts';
 import { hiddenTextPlaceholder } from '#ui/cluster/model/untrusted/text-filter.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';

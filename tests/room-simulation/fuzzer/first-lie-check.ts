@@ -12,7 +12,7 @@ import {
   loadLieMenu,
   lyingWith,
 } from '#ui/cluster/lies/lie-and-bug-menus.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Person } from '../person.ts';

@@ -2,7 +2,7 @@
 import { protocolNamed } from '#protocols/registry.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { deviceFaultTexts, seatStatusText } from '#ui/cluster/model/seat-text.ts';
-import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isSeatAlive, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { Person } from '../person.ts';
 import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import {

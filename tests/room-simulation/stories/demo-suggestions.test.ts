@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { putLunch } from '#runtime/controls/sample-commands.ts';
-import { isForked, isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isForked, isLeading } from '#runtime/cluster/seat-view.ts';
 import { experimentsIn } from '#ui/screens/room/suggestions/suggestion.ts';
 import { present } from '../../setup/present.ts';
 import { pressRun, type TabFate } from '../demo.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { readModes } from '#protocols/shared/contract/service/client.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';

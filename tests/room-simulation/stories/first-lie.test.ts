@@ -7,7 +7,7 @@ import { harmIn } from '#ui/cluster/headline/claims.ts';
 import { lieDrawnMsMax } from '#ui/cluster/lies/drawn-lie.ts';
 import { loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { momentOfProof } from '#ui/cluster/lies/proof-moment.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { stripLogsOf } from '#ui/cluster/stage/log/log-strip.ts';
 import { stagePictureAt } from '#ui/cluster/time/stage-history.ts';

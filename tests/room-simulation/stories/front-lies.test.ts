@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { seatsForOneFault } from '#protocols/registry.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { pressRun } from '../demo.ts';

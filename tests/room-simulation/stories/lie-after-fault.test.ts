@@ -1,7 +1,7 @@
 /** A visitor tries the buttons from left to right: a fault, its opposite, and then the first lie on offer. */
 import { describe, expect, test } from 'vitest';
 import { protocolNamed, seatsForOneFault } from '#protocols/registry.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';

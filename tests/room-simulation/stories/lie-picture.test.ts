@@ -4,7 +4,7 @@ import type { LieWords } from '#protocols/shared/checking/behaviour.ts';
 import { lieDrawnMsMax } from '#ui/cluster/lies/drawn-lie.ts';
 import { briefTextOf } from '#ui/cluster/lies/lie-versions.ts';
 import { describeFace, facesOf } from '#ui/cluster/model/faces.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { startFirstLie } from '../fuzzer/first-lie-check.ts';

@@ -4,7 +4,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { seatsForOneFault } from '#protocols/registry.ts';
 import { reachChannelName } from '#app/tabs/reach-channel.ts';
 import { silentMsMax } from '#app/tabs/replica-reach.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { dockLineText } from '#ui/panels/controls/dock-line.ts';
 import { present } from '../../setup/present.ts';
 import { pressRun, type TabFate } from '../demo.ts';

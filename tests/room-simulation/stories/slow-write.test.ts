@@ -4,7 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 
 import { TabEnvironment } from '#runtime/tab/replica/tab-environment.ts';
 import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { stripLogsOf } from '#ui/cluster/stage/log/log-strip.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { LieWords } from '#protocols/shared/checking/behaviour.ts';
 import { commandsIn } from '#runtime/host/message-summary.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { harnessOf, logProtocols, protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';

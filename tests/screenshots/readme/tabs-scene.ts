@@ -1,6 +1,6 @@
 /** The README's animation, filmed in one tab of a demo: the leader's lie forks Raft, and the same lie fails under PBFT. */
 import type { Locator, Page } from '@playwright/test';
-import { isForked } from '#ui/cluster/model/seat-view.ts';
+import { isForked } from '#runtime/cluster/seat-view.ts';
 import {
   demoButtons,
   nameOfTab,

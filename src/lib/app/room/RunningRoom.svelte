@@ -3,7 +3,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Note from '#ui/base/kit/Note.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import GroupBanner from '#ui/screens/groups/GroupBanner.svelte';
   import KeepScreenOnNote from '#ui/screens/room/KeepScreenOnNote.svelte';
   import Room from '#ui/screens/room/Room.svelte';

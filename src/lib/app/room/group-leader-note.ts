@@ -1,7 +1,7 @@
 /** Lets a group follow an instruction for its leader, also if that is a bot. */
 import { protocolNamed } from '#protocols/registry.ts';
 import { leadershipOf } from '#ui/cluster/headline/claims.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import type { TabScreens } from './tab-screens.svelte.ts';
 
 interface GroupLeaderNote {

@@ -1,7 +1,7 @@
 /** Buttons that open a new tab in this browser, which takes over the seat of a bot or of a closed tab. */
 import { indexedSeats } from '#runtime/tab/storage/seat-index.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { hiddenTabsSleep } from '#ui/screens/entry/demos.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
 import type { App } from '#app/shell/app.svelte.ts';

@@ -1,5 +1,5 @@
 /** Draws a replica as a favicon, with the same symbols as the ring. It must be legible at 16 pixels. */
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
 export interface ReplicaSigns {
   readonly leads: boolean;

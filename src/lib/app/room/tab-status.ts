@@ -5,7 +5,7 @@ import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import { deviceFaults, liarLabels, replicaConditionLabels } from '#ui/cluster/model/seat-text.ts';
-import { liarStatusOf } from '#ui/cluster/model/seat-view.ts';
+import { liarStatusOf } from '#runtime/cluster/seat-view.ts';
 import { tabIconOf, type ReplicaSigns } from './tab-icon.ts';
 
 export interface TabStatus {

@@ -5,7 +5,7 @@ import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import type { ReplicaControl } from '#ui/panels/controls/replica-buttons.ts';
 import { takeManualStep } from '#ui/panels/controls/by-hand/room-steps.ts';
 import { loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import type { Person } from '../../person.ts';
 import {
   screenFuzzAction,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
 import { describeLinkFault } from '#ui/cluster/model/link-text.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { present } from '../../../setup/present.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';

@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { describeClusterChange } from '#ui/cluster/status/status-text.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
-import { seatStaleMs } from '#ui/cluster/model/seat-tracker.ts';
+import { seatStaleMs } from '#runtime/cluster/seat-tracker.ts';
 import { present } from '../../../setup/present.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
 import type { Person } from '../../person.ts';

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
-import { isSeatAlive, isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isSeatAlive, isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { deviceFaultTexts, seatStatusText } from '#ui/cluster/model/seat-text.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
 import { describeFaultMargin, describeQuorumCounts } from '#ui/cluster/status/status-text.ts';

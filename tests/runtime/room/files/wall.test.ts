@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { ownRoomOutline, type RuleBreach } from '#protocols/own/room-outline.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { buildWallWarning } from '#ui/cluster/protocols/own/wall.ts';
 import { numberedMemberId } from '../guard/guard-fixture.ts';
 

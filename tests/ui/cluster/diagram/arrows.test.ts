@@ -11,7 +11,7 @@ import { effectsPerKindMax, toWireTraceEvent } from '#runtime/host/trace-wire.ts
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
-import type { TracedStep } from '#ui/cluster/model/events/causal-order.ts';
+import type { TracedStep } from '#runtime/cluster/causal-order.ts';
 import { SpaceTimeChart, type SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
 import { flightVisibleMsMin } from '#ui/cluster/model/in-flight-messages.ts';
 import { PlaybackInFlightMessages } from '#ui/screens/saved-run/playback-in-flight-messages.ts';

@@ -1,7 +1,7 @@
 /** The space–time diagram of simulated replicas, from the traces that a screen receives. */
 import { describe, expect, test } from 'vitest';
 import { raft } from '#protocols/raft/protocol.ts';
-import { CausalOrderBuffer } from '#ui/cluster/model/events/causal-order.ts';
+import { CausalOrderBuffer } from '#runtime/cluster/causal-order.ts';
 import {
   SpaceTimeChart,
   couldCause,

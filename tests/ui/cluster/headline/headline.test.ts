@@ -8,7 +8,7 @@ import { titleText } from '#ui/cluster/headline/line.ts';
 import { type HeadlineContext, newsMs, standstillMs } from '#ui/cluster/headline/situation.ts';
 import type { LiarView } from '#ui/cluster/lies/forensics.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 import {

@@ -9,7 +9,7 @@ import {
   CausalOrderBuffer,
   type ConsistentCut,
   type TracedStep,
-} from '#ui/cluster/model/events/causal-order.ts';
+} from '#runtime/cluster/causal-order.ts';
 import { TracedRaftCluster, tracedReplicaIds, type TraceLinkFaults } from './traced-cluster.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
 

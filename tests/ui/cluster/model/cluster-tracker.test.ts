@@ -4,7 +4,7 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
 import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
-import type { SeatUpdate } from '#ui/cluster/model/events/causal-order.ts';
+import type { SeatUpdate } from '#runtime/cluster/causal-order.ts';
 import { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
 import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';

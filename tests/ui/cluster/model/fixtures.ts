@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { EntrySummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
 import { type LinkFault, noLinkFault } from '#runtime/controls/link-fault.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
 export const testMemberId = (n: number) => n.toString(16).padStart(32, '0') as MemberId;
 

@@ -25,7 +25,7 @@ import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import { testMemberId, seatFixture } from './fixtures.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { describeLinkFault } from '#ui/cluster/model/link-text.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
-import { describeTabLag, describeSlowness } from '#ui/cluster/model/slowness.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
+import { describeTabLag, describeSlowness } from '#ui/cluster/model/slowness-text.ts';
 import { seatStatusText } from '#ui/cluster/model/seat-text.ts';
 import { linkFaultFixture, seatFixture, summaryFixture } from './fixtures.ts';
 

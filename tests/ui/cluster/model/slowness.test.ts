@@ -2,7 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { TabLagReport } from '#runtime/room/messages.ts';
-import { slowTabLagMsMin, describeLagChange, seatSlownessOf } from '#ui/cluster/model/slowness.ts';
+import { slowTabLagMsMin, seatSlownessOf } from '#runtime/cluster/slowness.ts';
+import { describeLagChange } from '#ui/cluster/model/slowness-text.ts';
 
 const onTime: TabLagReport = {
   lagMs: 4,

@@ -1,7 +1,7 @@
 /** Small cuts for tests that need only a step or two. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
-import type { ConsistentCut } from '#ui/cluster/model/events/causal-order.ts';
+import type { ConsistentCut } from '#runtime/cluster/causal-order.ts';
 import { summaryFixture } from './fixtures.ts';
 
 export const traceBatchOf = (over: Partial<TraceBatch<unknown>> = {}): TraceBatch<unknown> => ({

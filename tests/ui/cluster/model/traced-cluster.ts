@@ -22,7 +22,7 @@ import {
   ScreenUpdateScheduler,
   type ScreenUpdateSchedulerOptions,
 } from '#runtime/tab/replica/screen-update-scheduler.ts';
-import type { TracedStep } from '#ui/cluster/model/events/causal-order.ts';
+import type { TracedStep } from '#runtime/cluster/causal-order.ts';
 import { present } from '../../../setup/present.ts';
 
 export const tracedReplicaIds = ['1', '2', '3', '4', '5'].map((n) => n.repeat(32) as ReplicaId);

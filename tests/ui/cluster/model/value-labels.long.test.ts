@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { valueColour } from '#ui/base/kit/graphics/colours.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import {
   filteredValueColour,
   valueLabelsOf,

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { valueColour } from '#ui/base/kit/graphics/colours.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { seatSentence } from '#ui/cluster/stage/captions.ts';
 import { RingState } from '#ui/cluster/stage/ring/ring-state.svelte.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { protocolNames } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { movedAcross, suggestedPartition } from '#ui/cluster/model/partition.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import {
   fittingNameOf,

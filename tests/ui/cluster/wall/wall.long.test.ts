@@ -7,7 +7,7 @@ import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
 import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
 import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
 import { emptyPeopleDirectory } from '#ui/cluster/model/people-context.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { voteMatrixOf } from '#ui/cluster/protocols/pbft/vote-matrix.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
 import { emptyPeopleDirectory } from '#ui/cluster/model/people-context.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
 import type { HistoryMoment } from '#ui/cluster/time/stage-history.ts';
 import { writeLineOf } from '#ui/panels/controls/commands/write-line.ts';

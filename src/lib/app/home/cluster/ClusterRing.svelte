@@ -2,7 +2,7 @@
   import { prefersReducedMotion } from 'svelte/motion';
   import { MediaQuery } from 'svelte/reactivity';
   import Text from '#ui/base/translation/Text.svelte';
-  import { isLeading, isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
+  import { isLeading, isReplicaDown, type SeatView } from '#runtime/cluster/seat-view.ts';
   import { seatStatusText } from '#ui/cluster/model/seat-text.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { RingState } from '#ui/cluster/stage/ring/ring-state.svelte.ts';

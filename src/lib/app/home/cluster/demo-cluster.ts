@@ -13,7 +13,7 @@ import { messagesInPacket } from '#ui/screens/alone/simulated-picture.ts';
 import { runningClusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { endpointNameIn } from '#ui/screens/alone/script-text.ts';
 import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
-import { isSeatAlive, isLeading, seatView, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isSeatAlive, isLeading, seatView, type SeatView } from '#runtime/cluster/seat-view.ts';
 
 export const demoProtocol = 'raft';
 const { script } = runningClusterSetup(demoProtocol).scenario;

@@ -7,7 +7,7 @@ import { type AnyOutline, protocolNamed } from '#protocols/registry.ts';
 import { findHarm, type Harm } from '#runtime/room/accountability/harm.ts';
 import { liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
-import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { mayTakePart, type Reach } from './reach.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the entry on which the logs differ. Replicas report only their newest entries, so it may be in a past picture. */
 import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { type LogRow, logRowAt } from '#ui/cluster/stage/log/log-rows.ts';
 import { disagreementsIn } from '#runtime/room/accountability/harm.ts';
 import { type HeadlinePicture, lastingHarmOf, type Past } from './situation.ts';

@@ -5,7 +5,7 @@
 import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
-import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { hasLeadersInARow, leadersInARowOf, leadershipOf } from './claims.ts';
 import { type HeadlineLine, wordsOf } from './line.ts';
 import {

@@ -8,7 +8,7 @@ import { briefTextOf, wordsForBatch } from '#ui/cluster/lies/lie-versions.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';
 import { lastWriteOf } from '#ui/cluster/model/faces.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
 import { hasTooManyLiars, liarsToleratedIn } from './claims.ts';
 import type { Harm } from '#runtime/room/accountability/harm.ts';

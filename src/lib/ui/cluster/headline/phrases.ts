@@ -4,7 +4,7 @@ import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { spareFaultVerb } from '#ui/cluster/lies/fault-budget.ts';
 import { instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
-import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { countsAsLiar, isUntrusted, leadershipOf } from './claims.ts';
 import type { Absence } from './reach.ts';
 import type { Situation } from './situation.ts';

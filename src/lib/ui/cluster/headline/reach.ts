@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { type FaultyLink, faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
-import { isAwaitingFirstReport, isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isAwaitingFirstReport, isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
 
 /** The reason why a replica is absent. `silent` and `awaited` only mean that this screen gets no reports from it. */
 export type Absence =

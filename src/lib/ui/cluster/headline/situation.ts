@@ -4,7 +4,7 @@ import type { Harm } from '#runtime/room/accountability/harm.ts';
 import { isCorroborated } from '#runtime/room/corroboration.ts';
 import type { LiarView } from '#ui/cluster/lies/forensics.ts';
 import { clusterCommitIndex, isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import {
   momentIndexAt,

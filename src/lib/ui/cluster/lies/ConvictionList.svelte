@@ -3,7 +3,7 @@
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
   import { provenVersionsOf } from './lie-versions.ts';
   import LieValue from './LieValue.svelte';

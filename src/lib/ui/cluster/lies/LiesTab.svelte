@@ -3,7 +3,7 @@
   import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { ForkView } from '#ui/cluster/model/events/evidence-views.ts';
-  import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+  import { isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
   import FaultBudget from '#ui/cluster/stage/FaultBudget.svelte';
   import ForkNote from '#ui/cluster/stage/ForkNote.svelte';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';

@@ -2,7 +2,7 @@
   import type { RoomProtocolName } from '#protocols/registry.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
   import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
   import LieValue from './LieValue.svelte';

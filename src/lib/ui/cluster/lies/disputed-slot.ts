@@ -10,7 +10,7 @@ import type {
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { LogPosition } from '#protocols/shared/kit/evidence/evidence.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
 export type SlotOutcome =
   /** The replica has executed `entry`, whose batch is empty for a null request. */

@@ -14,7 +14,7 @@ import {
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { NumberedLie } from '#runtime/tab/worker-messages.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { type DisputedSlot, equivocatedIndicesOf, withNewOutcomes } from './disputed-slot.ts';
 import {
   loggedVersionsOf,

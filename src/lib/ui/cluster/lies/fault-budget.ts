@@ -1,7 +1,7 @@
 /** How many tolerated faults are left, given the declared faults and the replicas that are not reachable. */
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { FaultBudgetView } from './forensics.ts';
-import { type SeatView, isVotingNow, isAwaitingFirstReport } from '#ui/cluster/model/seat-view.ts';
+import { type SeatView, isVotingNow, isAwaitingFirstReport } from '#runtime/cluster/seat-view.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 
 export interface FaultBudgetUsage {

@@ -23,12 +23,7 @@ import {
 import { type Behaviour, ownLieId } from '#protocols/shared/checking/behaviour.ts';
 import { isDeclaredFaulty, liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
 import { partitionSideWith } from '#ui/cluster/model/partition.ts';
-import {
-  isLeading,
-  isVotingNow,
-  isVotingSeat,
-  type SeatView,
-} from '#ui/cluster/model/seat-view.ts';
+import { isLeading, isVotingNow, isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { type LieDescription, lieInPresentTense, liePressText, lieWaitText } from './lie-text.ts';
 import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
 import { toldLiesOf, unreachedFrom } from './told-lies.ts';

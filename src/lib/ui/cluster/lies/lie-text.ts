@@ -2,7 +2,7 @@
 import type { BehaviourKind, LieTrigger } from '#protocols/shared/checking/behaviour.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import { partitionSideWith } from '#ui/cluster/model/partition.ts';
-import { isLeading, isVotingNow, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isLeading, isVotingNow, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { unreachedFrom } from './told-lies.ts';
 

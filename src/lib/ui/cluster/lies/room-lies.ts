@@ -8,7 +8,7 @@ import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { ProposalIndex } from '#ui/cluster/model/events/proposal-index.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
-import { hasNoNews, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { hasNoNews, type SeatView } from '#runtime/cluster/seat-view.ts';
 import {
   convictedLie,
   type DrawnLie,

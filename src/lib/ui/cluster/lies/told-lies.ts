@@ -7,7 +7,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { LieReportMessage, NumberedLie } from '#runtime/tab/worker-messages.ts';
 import { faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
-import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isSeatAlive, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { DrawnLie } from './drawn-lie.ts';
 
 /** The replicas that get no message from `sender` now, as far as this screen knows. */

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Note from '#ui/base/kit/Note.svelte';
-  import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
+  import { isReplicaDown, type SeatView } from '#runtime/cluster/seat-view.ts';
 
   /** Offers the linearizability check after the last cut link has healed, until the next crash or lie. */
   interface Props {

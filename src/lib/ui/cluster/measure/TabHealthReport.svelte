@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { TabHealth } from './tab-health.ts';
   import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { linkTones, describeLink } from '#ui/cluster/model/link-text.ts';
-  import { describeTabLag } from '#ui/cluster/model/slowness.ts';
+  import { describeTabLag } from '#ui/cluster/model/slowness-text.ts';
 
   /** Shows this tab's diagnostics: signaling, storage, links and rejected messages. */
   interface Props {

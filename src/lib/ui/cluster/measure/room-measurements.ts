@@ -20,7 +20,7 @@ import type {
 import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { MessageMeter, type MessageCountsView } from './message-meter.ts';
-import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
+import type { SeatTrackers } from '#runtime/cluster/seat-tracker.ts';
 
 /** One client operation in a linearizability violation. Times are in ms since the first of these operations began. */
 export interface ViolationOperationView {

@@ -1,6 +1,6 @@
 /** Collects the diagnostics for the inspector's section *Health of this tab*. */
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
-import type { SeatTrackers } from '#ui/cluster/model/seat-tracker.ts';
+import type { SeatTrackers } from '#runtime/cluster/seat-tracker.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 /** Diagnostics of this tab, for troubleshooting. */

@@ -10,7 +10,7 @@ import { isCorroborated } from '#runtime/room/corroboration.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
 import type { LeaderRequestStatus } from './events/leader-request-status.ts';
-import type { ConsistentCut, ReceivedUpdate, SeatUpdate } from './events/causal-order.ts';
+import type { ConsistentCut, ReceivedUpdate, SeatUpdate } from '#runtime/cluster/causal-order.ts';
 import { InFlightMessages } from './in-flight-messages.ts';
 import { ForkDetector } from '#runtime/room/accountability/fork-detector.ts';
 import {
@@ -18,8 +18,8 @@ import {
   type IsNotableStep,
   type SpaceTimeView,
 } from './events/space-time-chart.ts';
-import { SeatTrackers, seatStaleMs } from './seat-tracker.ts';
-import { StoreCopySelector, type StoreCopy } from './store-copy-selector.ts';
+import { SeatTrackers, seatStaleMs } from '#runtime/cluster/seat-tracker.ts';
+import { StoreCopySelector, type StoreCopy } from '#runtime/cluster/store-copy-selector.ts';
 import type { EventLogger } from './events/event-logger.ts';
 import { ProposalIndex } from './events/proposal-index.ts';
 

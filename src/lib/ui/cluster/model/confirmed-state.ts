@@ -1,6 +1,6 @@
 /** Facts about the cluster that enough seats confirm. `room/corroboration.ts` defines how many are enough. */
 import { isCorroborated, highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
-import { isSeatAlive, type SeatView } from './seat-view.ts';
+import { isSeatAlive, type SeatView } from '#runtime/cluster/seat-view.ts';
 
 type Seat = Pick<SeatView, 'id' | 'summary' | 'confirmationsNeeded'>;
 

@@ -6,7 +6,7 @@ import type {
 } from '#protocols/shared/contract/display/summary.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { highestPlausibleNumber } from '#runtime/room/corroboration.ts';
-import type { SeatView, SeatProgress } from './seat-view.ts';
+import type { SeatView, SeatProgress } from '#runtime/cluster/seat-view.ts';
 
 type Seat = Pick<SeatView, 'name' | 'summary' | 'liar' | 'confirmationsNeeded'>;
 

@@ -7,7 +7,7 @@ import {
   explainFailingFile,
   failingFilesOf,
 } from '#ui/cluster/protocols/own/failing-files.ts';
-import { type SeatView, isSeatAlive, isLeading, isVotingNow } from './seat-view.ts';
+import { type SeatView, isSeatAlive, isLeading, isVotingNow } from '#runtime/cluster/seat-view.ts';
 
 /** Why a command has no answer, as far as this screen can tell. */
 export function explainPendingCommand(

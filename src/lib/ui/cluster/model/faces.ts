@@ -8,7 +8,7 @@ import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import type { DisputedSlot, SlotOutcome } from '#ui/cluster/lies/disputed-slot.ts';
 import { batchText, noCommandLabel } from './batch-text.ts';
 import { clusterCommitIndex } from './confirmed-state.ts';
-import type { SeatView } from './seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { paletteOf } from './value-labels.ts';
 
 export interface Face {

@@ -1,7 +1,7 @@
 /** Combines the link faults that all seats declare. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isLinkCut, isLinkDegraded, noLinkFault } from '#runtime/controls/link-fault.ts';
-import type { SeatView } from './seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 
 /** A link with a fault. `a` comes before `b` in the roster. */

@@ -3,7 +3,13 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { faultyLinksOf } from './link-faults.ts';
-import { isLeading, isReplicaDown, isSeatAlive, isVotingSeat, type SeatView } from './seat-view.ts';
+import {
+  isLeading,
+  isReplicaDown,
+  isSeatAlive,
+  isVotingSeat,
+  type SeatView,
+} from '#runtime/cluster/seat-view.ts';
 
 /** Groups the seats into the connected components of the network. A replica that is down does not join two groups. */
 export function partitionSidesOf(seats: readonly SeatView[]): readonly (readonly SeatView[])[] {

@@ -8,8 +8,8 @@ import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { formatDuration, formatElapsed } from '#ui/base/kit/text/durations.ts';
-import { slownessLabels } from './slowness.ts';
-import type { ReplicaCondition, SeatView } from './seat-view.ts';
+import { slownessLabels } from './slowness-text.ts';
+import type { ReplicaCondition, SeatView } from '#runtime/cluster/seat-view.ts';
 
 export const replicaConditionLabels: Readonly<Record<ReplicaCondition, string>> = {
   running: 'running',

@@ -1,6 +1,6 @@
 /** The copy of the replicated state that a screen shows. */
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
-import type { SeatUpdate } from './events/causal-order.ts';
+import type { SeatUpdate } from '#runtime/cluster/causal-order.ts';
 import { memberNameTag } from './untrusted/text-tags.ts';
 
 export interface StoreView {

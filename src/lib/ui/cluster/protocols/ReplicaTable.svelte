@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { HTMLTableAttributes } from 'svelte/elements';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
   interface ReplicaColumn extends Partial<Pick<SeatView, 'liar' | 'stale'>> {
     readonly name: string;

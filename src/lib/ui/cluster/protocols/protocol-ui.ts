@@ -10,7 +10,7 @@ import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts'
 import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
 import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
-import type { SeatView, SeatProgress } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView, SeatProgress } from '#runtime/cluster/seat-view.ts';
 import type { ProtocolWallModule } from './wall-table.ts';
 
 export interface ProtocolUiParts {

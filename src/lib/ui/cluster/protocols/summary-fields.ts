@@ -1,7 +1,7 @@
 /** What a replica's summary says, line by line, in the terms of its protocol. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import { isCountingVotes } from '#ui/cluster/model/seat-view.ts';
+import { isCountingVotes } from '#runtime/cluster/seat-view.ts';
 import type { ProtocolUi } from './protocol-ui.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 

@@ -2,7 +2,7 @@
 import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import { batchText, noCommandLabel, putValueOf } from '#ui/cluster/model/batch-text.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { filteredValueColour, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
 export interface WallCell {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
   import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';
   import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';

@@ -5,7 +5,7 @@
     describeForkPosition,
     isForkOfLogs,
   } from '#runtime/room/accountability/fork-detector.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
   /** Lists which replicas report which digest for a forked index. Unsigned digests convict nobody (DK5). */
   const { seats }: { readonly seats: readonly SeatView[] } = $props();

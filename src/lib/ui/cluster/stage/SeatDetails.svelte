@@ -1,13 +1,13 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import { summaryFieldsOf } from '#ui/cluster/protocols/summary-fields.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { describeLinkFault, linkTones, describeLink } from '#ui/cluster/model/link-text.ts';
   import { replicaConditionLabels, deviceFaultTexts } from '#ui/cluster/model/seat-text.ts';
-  import { describeTabLag, describeSlowness } from '#ui/cluster/model/slowness.ts';
+  import { describeTabLag, describeSlowness } from '#ui/cluster/model/slowness-text.ts';
   import { formatDuration } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
 

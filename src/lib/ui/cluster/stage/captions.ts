@@ -6,7 +6,7 @@ import { highestPlausibleNumber } from '#runtime/room/corroboration.ts';
 import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
 import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
 import { describeFace, lastWriteOf } from '#ui/cluster/model/faces.ts';
-import { isCountingVotes, isForked, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isCountingVotes, isForked, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
 import {
   deviceFaultTexts,

@@ -11,7 +11,7 @@ import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { WritingBlocker, WritingState } from '#runtime/room/writing/room-writer.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { GroupMembership } from '#runtime/room/split/handles.ts';
-import { isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';
 import type { SignalingView } from './signaling-view.ts';

@@ -9,7 +9,7 @@ import {
   isVotingNow,
   isVotingSeat,
   type SeatView,
-} from '#ui/cluster/model/seat-view.ts';
+} from '#runtime/cluster/seat-view.ts';
 import type { FacilitatorAbsenceView, FacilitationView, GoneBotsView } from './facilitation.ts';
 import type { RoomHeader } from './room-header.ts';
 

@@ -16,7 +16,7 @@ import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { StoreView } from '#ui/cluster/model/store-view.ts';
 
 /** What a stage draws of one moment. */

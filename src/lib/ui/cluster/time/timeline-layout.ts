@@ -9,7 +9,7 @@ import {
   type StageHistory,
 } from './stage-history.ts';
 import { type EventLogLine, eventToneLabel } from '#ui/cluster/model/events/event-log.ts';
-import { isLeading } from '#ui/cluster/model/seat-view.ts';
+import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { isConfirmedLeader, hasOutdatedTerm } from '#ui/cluster/model/confirmed-state.ts';
 
 /** The part of a run that is drawn, and how wide, in px. */

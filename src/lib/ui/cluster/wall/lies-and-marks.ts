@@ -1,7 +1,7 @@
 /** For a wall: what a liar has sent to whom, and the marks on its time line. */
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
-import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { proposalText } from '#ui/cluster/model/events/proposal-index.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import type { WallReceivedValue } from '#ui/cluster/protocols/wall-table.ts';

@@ -2,7 +2,7 @@
 import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import { noCommandLabel } from '#ui/cluster/model/batch-text.ts';
 import { instanceRows } from '#ui/cluster/model/consensus-instances.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import {

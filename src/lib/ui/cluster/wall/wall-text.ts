@@ -2,7 +2,7 @@
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import { instanceProgressOf } from '#ui/cluster/model/consensus-instances.ts';
-import { isLeading, type ReplicaCondition, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isLeading, type ReplicaCondition, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { deviceFaults, liarLabels } from '#ui/cluster/model/seat-text.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';

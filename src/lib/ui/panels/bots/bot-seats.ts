@@ -9,7 +9,7 @@ import { botsMax } from '#runtime/room/config/room-config.ts';
 import type { Membership } from '#runtime/room/membership.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 export interface NamedMember {

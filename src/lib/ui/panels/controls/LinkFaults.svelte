@@ -7,7 +7,7 @@
     type LinkFault,
   } from '#runtime/controls/link-fault.ts';
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import LinkFaultEditor from './LinkFaultEditor.svelte';

@@ -6,7 +6,7 @@
   import type { PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { isReplicaDown } from '#ui/cluster/model/seat-view.ts';
+  import { isReplicaDown } from '#runtime/cluster/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { ControlsView } from './controls-view.ts';
   import DockCard from './DockCard.svelte';

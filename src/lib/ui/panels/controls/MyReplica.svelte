@@ -5,7 +5,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import LiePicker from '#ui/cluster/lies/LiePicker.svelte';
   import { getLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
-  import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+  import { isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
   import type { ControlsView } from './controls-view.ts';
   import DockCard from './DockCard.svelte';
   import type { DockLine } from './dock-line.ts';

@@ -3,7 +3,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { suggestedPartition } from '#ui/cluster/model/partition.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
   /** *Partition* cuts the network in two at once, and becomes *Heal*. People move replicas across on the ring. */
   interface Props {

@@ -14,7 +14,7 @@ import {
   isVotingNow,
   isVotingSeat,
   type SeatView,
-} from '#ui/cluster/model/seat-view.ts';
+} from '#runtime/cluster/seat-view.ts';
 import { partitionSidesOf, partitionSideWith, sideNameOf } from '#ui/cluster/model/partition.ts';
 
 /** What is left of the cluster if one replica goes away. */

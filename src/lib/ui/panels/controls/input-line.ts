@@ -3,7 +3,7 @@ import type { InstanceSpec } from '#protocols/shared/contract/instances.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { botsOnlyInputHint, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
-import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isReplicaDown, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { DockLine } from './dock-line.ts';
 
 /** Whether the protocol takes inputs from this seat at all. */

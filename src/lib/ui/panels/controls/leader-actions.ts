@@ -6,7 +6,7 @@ import { seatTransferRequest, botToReplace } from '#ui/panels/bots/bot-seats.ts'
 import { describeBotHost } from '#ui/cluster/model/members.ts';
 import type { Membership } from '#runtime/room/membership.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
-import type { SeatView, SeatMembership } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView, SeatMembership } from '#runtime/cluster/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 /** A button for the user whose replica is the leader. A disabled button stays visible and shows the reason. */

@@ -12,9 +12,9 @@ import type { ReplicaSettings, FaultAction } from '#runtime/controls/actions.ts'
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { LiarView } from '#ui/cluster/lies/forensics.ts';
-import type { SeatTracker } from '#ui/cluster/model/seat-tracker.ts';
+import type { SeatTracker } from '#runtime/cluster/seat-tracker.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { IconName } from '#ui/base/kit/graphics/icons.ts';
 import { dockLineText, type DockLine } from './dock-line.ts';

@@ -6,7 +6,7 @@
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { defaultNonVoters } from '#ui/panels/bots/bot-seats.ts';
   import type { ClusterChange } from '#ui/panels/facilitator/cluster-starter.ts';
   import { startLabel } from './epoch-text.ts';

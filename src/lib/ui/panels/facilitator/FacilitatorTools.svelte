@@ -5,7 +5,7 @@
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import PartitionButton from '#ui/panels/controls/PartitionButton.svelte';

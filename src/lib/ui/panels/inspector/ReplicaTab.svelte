@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import SeatDetails from '#ui/cluster/stage/SeatDetails.svelte';
   import type { InspectorState } from './inspector-state.svelte.ts';
 

@@ -22,7 +22,7 @@
 
 <script lang="ts">
   import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import UnstoredWrites, {
     showsUnstoredWrites,
   } from '#ui/panels/controls/device/UnstoredWrites.svelte';

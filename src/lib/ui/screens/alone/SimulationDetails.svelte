@@ -7,7 +7,7 @@
   import LinearizabilityPanel from '#ui/cluster/measure/LinearizabilityPanel.svelte';
   import MessageCounts from '#ui/cluster/measure/MessageCounts.svelte';
   import type { LinearizabilityView } from '#ui/cluster/measure/room-measurements.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import EventList from '#ui/cluster/stage/EventList.svelte';
   import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
   import { getMomentShower } from '#ui/cluster/time/time-travel-context.ts';

@@ -6,7 +6,7 @@
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { setPeopleDirectory } from '#ui/cluster/model/people-context.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import Ring from '#ui/cluster/stage/ring/Ring.svelte';
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';

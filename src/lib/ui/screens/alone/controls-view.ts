@@ -7,7 +7,7 @@ import { outageOf } from '#ui/panels/controls/fault-forecast.ts';
 import { leaderActionsOf } from '#ui/panels/controls/leader-actions.ts';
 import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
 import type { LieDescription } from '#ui/cluster/lies/lie-text.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
 import { machineViewsOf, membershipOf, type SimulationViewContext } from './simulated-picture.ts';
 

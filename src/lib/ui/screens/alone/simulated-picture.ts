@@ -24,7 +24,7 @@ import {
   liarStatusOf,
   seatView,
   type SeatViewInput,
-} from '#ui/cluster/model/seat-view.ts';
+} from '#runtime/cluster/seat-view.ts';
 import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
 import type { SimulationTimeline } from './simulation-timeline.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
 
   /** A phone vibrates when its replica becomes the leader, so that its person looks at it. */

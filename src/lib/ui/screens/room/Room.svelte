@@ -4,7 +4,7 @@
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import Headline from '#ui/cluster/headline/Headline.svelte';
   import { setLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import Ring from '#ui/cluster/stage/ring/Ring.svelte';
   import { plainWordingOf } from '#ui/cluster/wall/wall-text.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';

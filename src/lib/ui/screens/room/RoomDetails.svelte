@@ -6,7 +6,7 @@
   import LinearizabilityPanel from '#ui/cluster/measure/LinearizabilityPanel.svelte';
   import MessageCounts from '#ui/cluster/measure/MessageCounts.svelte';
   import TabHealthReport from '#ui/cluster/measure/TabHealthReport.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import ProtocolScope from '#ui/cluster/protocols/ProtocolScope.svelte';
   import EventList from '#ui/cluster/stage/EventList.svelte';
   import { getMomentShower, getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';

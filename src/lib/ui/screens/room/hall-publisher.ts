@@ -11,7 +11,7 @@ import {
 import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
-import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isSeatAlive, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { LostWrite, LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import type { RoomView } from './room-view.ts';

@@ -9,8 +9,8 @@ import {
   causalWaitMsOf,
   type SeatUpdate,
   type TracedStep,
-} from '#ui/cluster/model/events/causal-order.ts';
-import { sanitizeSeatUpdate } from '#ui/cluster/model/events/sanitize-update.ts';
+} from '#runtime/cluster/causal-order.ts';
+import { sanitizeSeatUpdate } from '#runtime/cluster/sanitize-update.ts';
 import type { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 
 type Epoch = Pick<EpochRun, 'setting' | 'membership'>;

@@ -8,9 +8,9 @@ import {
   type SeatTrackers,
   seatStaleMs,
   visibleTimerOf,
-} from '#ui/cluster/model/seat-tracker.ts';
+} from '#runtime/cluster/seat-tracker.ts';
 import type { ReportedFork } from '#runtime/room/accountability/fork-detector.ts';
-import { seatSlownessOf } from '#ui/cluster/model/slowness.ts';
+import { seatSlownessOf } from '#runtime/cluster/slowness.ts';
 import { describeBotHost } from '#ui/cluster/model/members.ts';
 import {
   type ReplicaCondition,
@@ -18,7 +18,7 @@ import {
   liarStatusOf,
   seatView,
   type SeatViewInput,
-} from '#ui/cluster/model/seat-view.ts';
+} from '#runtime/cluster/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 /** The timeout for a seat's first report, in ms after this tab entered the epoch. It allows links and workers to start. */

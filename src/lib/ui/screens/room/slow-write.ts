@@ -11,14 +11,14 @@ import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import { leadershipOf } from '#ui/cluster/headline/claims.ts';
 import { headlineOf } from '#ui/cluster/headline/headline.ts';
 import type { WriteProgress } from '#ui/cluster/headline/phase-caption.ts';
-import type { TracedStep } from '#ui/cluster/model/events/causal-order.ts';
+import type { TracedStep } from '#runtime/cluster/causal-order.ts';
 import {
   executesWrite,
   type WritePhase,
   writePhasesOf,
 } from '#ui/cluster/model/events/write-phases.ts';
 import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 

@@ -20,7 +20,7 @@ import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
 import type { SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
 import { messagesSentBy } from '#ui/cluster/model/events/message-matcher.ts';
 import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
-import type { ReceivedUpdate, TracedStep } from '#ui/cluster/model/events/causal-order.ts';
+import type { ReceivedUpdate, TracedStep } from '#runtime/cluster/causal-order.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import type { HistoryMoment, StageHistory, StagePicture } from '#ui/cluster/time/stage-history.ts';

@@ -7,9 +7,9 @@ import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { epochTimingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { Membership } from '#runtime/room/membership.ts';
 import type { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
-import { seatStaleMs, visibleTimerOf } from '#ui/cluster/model/seat-tracker.ts';
+import { seatStaleMs, visibleTimerOf } from '#runtime/cluster/seat-tracker.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-import { liarStatusOf, seatView, type SeatViewInput } from '#ui/cluster/model/seat-view.ts';
+import { liarStatusOf, seatView, type SeatViewInput } from '#runtime/cluster/seat-view.ts';
 
 interface PlaybackState {
   readonly tracker: ClusterTracker;

@@ -2,7 +2,7 @@
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { VotesSummary, BlockSummary, TreeSummary } from '#protocols/hotstuff/summary.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { testMemberId, seatFixture, summaryFixture } from '../../model/fixtures.ts';
 
 const viewOf = (digest: string): number => Number.parseInt(digest.slice(1), 10);

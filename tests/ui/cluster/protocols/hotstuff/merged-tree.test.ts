@@ -1,6 +1,6 @@
 /** The block tree of all replicas together, and its rows. */
 import { describe, expect, test } from 'vitest';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import {
   treeRowsOf,
   treeRowsMax,

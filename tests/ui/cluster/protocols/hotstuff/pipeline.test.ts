@@ -1,7 +1,7 @@
 /** The stages of blocks, the leaders, and why the chain does not grow, in words. */
 import { describe, expect, test } from 'vitest';
 import type { TreeSummary } from '#protocols/hotstuff/summary.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import {
   fourPhaseVariant,
   blockPipelineOf,

@@ -1,7 +1,7 @@
 <script lang="ts">
   import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
   /** Shows the file's console output. It scrolls to new lines, unless the user has scrolled up. */
   interface Props {

@@ -9,7 +9,7 @@
   import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { raftDraftName } from './student-draft.ts';
   import FileOffer from './FileOffer.svelte';
   import FileSheetLoader from './FileSheetLoader.svelte';

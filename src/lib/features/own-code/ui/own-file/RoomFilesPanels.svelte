@@ -3,7 +3,7 @@
   import type { RoomFiles, RoomFilesState } from '#runtime/room/files/room-files.ts';
   import type { RoomHandle } from '#runtime/room/handle.ts';
   import type { LobbyView } from '#ui/screens/lobby/lobby-view.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import LobbyFiles from './LobbyFiles.svelte';
   import MemberFilesPanel from './MemberFilesPanel.svelte';
   import MyFilePanel from './MyFilePanel.svelte';

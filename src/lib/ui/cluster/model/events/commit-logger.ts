@@ -9,7 +9,7 @@ import {
   type ClaimSource,
 } from '#runtime/room/corroboration.ts';
 import { markCommandVerbatim } from '../untrusted/mark-verbatim.ts';
-import type { ConsistentCut } from './causal-order.ts';
+import type { ConsistentCut } from '#runtime/cluster/causal-order.ts';
 import type { EventLog } from './event-log.ts';
 
 /** Up to this many new commits get a line each. If there are more, or some are missing, one line counts them. */

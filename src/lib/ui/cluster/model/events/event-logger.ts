@@ -14,15 +14,15 @@ import type { EpochLoss } from '#runtime/room/config/concurrent-epochs.ts';
 import type { RoomConfigUpdate } from '#runtime/room/config/config-store.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
-import type { ConsistentCut } from './causal-order.ts';
+import type { ConsistentCut } from '#runtime/cluster/causal-order.ts';
 import { describeFaultDeclaration } from './evidence-views.ts';
 import {
   describeForkPosition,
   isForkOfLogs,
   type ReportedFork,
 } from '#runtime/room/accountability/fork-detector.ts';
-import type { ReplicaCondition } from '../seat-view.ts';
-import type { SeatTracker } from '../seat-tracker.ts';
+import type { ReplicaCondition } from '#runtime/cluster/seat-view.ts';
+import type { SeatTracker } from '#runtime/cluster/seat-tracker.ts';
 import { CommitLogger } from './commit-logger.ts';
 import type { EventLog } from './event-log.ts';
 import { ReplicaNoteLogger } from './replica-note-logger.ts';
@@ -30,7 +30,7 @@ import { EventSources } from './event-sources.ts';
 import { isCorroborated, trustedClaimSource } from '#runtime/room/corroboration.ts';
 import { linkPathLabels } from '../link-text.ts';
 import { describeClockChange, describeDiskChange } from '../seat-text.ts';
-import { describeLagChange } from '../slowness.ts';
+import { describeLagChange } from '../slowness-text.ts';
 
 /** After logging a change of a replica's link delay or loss, further changes are skipped for this long, in ms. */
 const oneChangeMs = 1_000;

@@ -3,7 +3,7 @@ import type { EventContext, EventSentence } from '#protocols/shared/contract/dis
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
-import type { TracedStep } from './causal-order.ts';
+import type { TracedStep } from '#runtime/cluster/causal-order.ts';
 
 /** The rate limit of the event log: at most this many decisions per `periodMs`, because nobody can read more. */
 const decisionsMax = 4;

@@ -5,7 +5,7 @@ import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
-import type { ConsistentCut } from './causal-order.ts';
+import type { ConsistentCut } from '#runtime/cluster/causal-order.ts';
 import { eventCircumstancesOf } from './event-sampler.ts';
 
 export class LeaderRequestStatus {

@@ -9,7 +9,7 @@ import type { AnyOutline } from '#protocols/registry.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';
 import { isConfirmedLeader } from '../confirmed-state.ts';
-import type { ConsistentCut, TracedStep } from './causal-order.ts';
+import type { ConsistentCut, TracedStep } from '#runtime/cluster/causal-order.ts';
 import type { EventLog } from './event-log.ts';
 import { EventSampler, eventCircumstancesOf } from './event-sampler.ts';
 import type { EventSources } from './event-sources.ts';

@@ -8,8 +8,8 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
-import type { ReplicaCondition } from '../seat-view.ts';
-import type { ConsistentCut, TracedStep } from './causal-order.ts';
+import type { ReplicaCondition } from '#runtime/cluster/seat-view.ts';
+import type { ConsistentCut, TracedStep } from '#runtime/cluster/causal-order.ts';
 import { messagesSentBy, MessageMatcher, type SentMessage } from './message-matcher.ts';
 
 /** The default for the maximum number of points in the diagram. */

@@ -8,7 +8,7 @@
  */
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
-import type { TracedStep } from './causal-order.ts';
+import type { TracedStep } from '#runtime/cluster/causal-order.ts';
 import { messagesSentBy } from './message-matcher.ts';
 
 export interface TracedWrite {

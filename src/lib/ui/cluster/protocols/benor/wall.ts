@@ -2,7 +2,7 @@
 import { detailOf } from '#protocols/benor/summary.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { startedInstancesOf, instanceRows } from '#ui/cluster/model/consensus-instances.ts';
-import { isSeatAlive } from '#ui/cluster/model/seat-view.ts';
+import { isSeatAlive } from '#runtime/cluster/seat-view.ts';
 import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
 import {
   wallTextCell,

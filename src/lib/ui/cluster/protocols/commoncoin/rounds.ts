@@ -7,7 +7,7 @@ import { decides, nextEstimate } from '#protocols/shared/kit/agreement/rules.ts'
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { highestPlausibleNumber, isCorroborated } from '#runtime/room/corroboration.ts';
 import { lastShownInstance } from '#ui/cluster/model/consensus-instances.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
 type Seat = Pick<SeatView, 'id' | 'name' | 'mine' | 'liar' | 'summary' | 'confirmationsNeeded'>;
 

@@ -8,7 +8,7 @@ import {
   isCorroborated,
   highestCorroboratedNumber,
 } from '#runtime/room/corroboration.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
 /** A seat together with the block tree that its replica has reported. */
 export interface ReplicaTree {

@@ -1,7 +1,7 @@
 /** The text under a node of the ring: the votes that it collects. */
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { treeOf } from '#protocols/hotstuff/summary.ts';
-import type { SeatProgress } from '#ui/cluster/model/seat-view.ts';
+import type { SeatProgress } from '#runtime/cluster/seat-view.ts';
 import { describeCollectedVotes } from './block-text.ts';
 
 /** The votes that a replica is collecting. `null` if it has timed out of its view, which its label already says. */

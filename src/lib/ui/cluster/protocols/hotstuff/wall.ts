@@ -4,7 +4,7 @@ import {
   wallTextCell,
   type WallTableBuilder,
 } from '#ui/cluster/protocols/wall-table.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { hasCommitted } from './block-text.ts';
 import { mergeBlockTrees, type MergedBlockTree, type TreeBlock } from './merged-tree.ts';
 

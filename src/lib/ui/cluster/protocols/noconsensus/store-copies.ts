@@ -7,7 +7,7 @@ import { formatDuration } from '#ui/base/kit/text/durations.ts';
 import { markCommandVerbatim } from '#ui/cluster/model/untrusted/mark-verbatim.ts';
 import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { LostWrite } from '#ui/cluster/protocols/protocol-ui.ts';
 
 export interface StoreWriteView {

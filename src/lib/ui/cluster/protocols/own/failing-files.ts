@@ -1,7 +1,7 @@
 /** Describes how students' files fail. A seat is blamed only on its own report, and only with fixed texts (T4). */
 import { type Duty, findingsIn } from '#protocols/own/room-outline.ts';
 import type { Rationale } from '#protocols/shared/contract/display/events.ts';
-import { isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isSeatAlive, type SeatView } from '#runtime/cluster/seat-view.ts';
 
 interface Failure {
   /** Completes the sentence "Ana’s replica …". */

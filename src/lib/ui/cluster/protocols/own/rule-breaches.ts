@@ -5,7 +5,7 @@
 import { type RuleBreach, findingsIn } from '#protocols/own/room-outline.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { describeForkPosition } from '#runtime/room/accountability/fork-detector.ts';
-import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
 
 interface BreachFacts extends Pick<RuleBreach, 'term' | 'index'> {
   /** The names of the candidates that the replica voted for. `second` is used only for a double vote. */

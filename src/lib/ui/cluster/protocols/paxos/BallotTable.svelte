@@ -1,7 +1,7 @@
 <script lang="ts">
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import ValueLegend from '#ui/cluster/protocols/ValueLegend.svelte';
   import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';
   import type { BallotRow } from './ballot-grid.ts';

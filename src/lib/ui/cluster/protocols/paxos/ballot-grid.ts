@@ -10,7 +10,7 @@ import {
 } from '#runtime/room/corroboration.ts';
 import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
 import type { HistoryMoment } from '#ui/cluster/time/stage-history.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { valueLabelsOf, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
 type Seat = Pick<SeatView, 'name' | 'summary' | 'stale' | 'confirmationsNeeded'>;

@@ -2,7 +2,7 @@
   import type { SlotSummary } from '#protocols/pbft/summary.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
   /** The header of PBFT's vote table. It lets the user select a slot, and the replica whose knowledge is shown. */
   interface Props {

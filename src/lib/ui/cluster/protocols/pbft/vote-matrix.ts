@@ -3,7 +3,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { detailOf, type SlotSummary, type VotesSummary } from '#protocols/pbft/summary.ts';
 import { voteTallyOf, type VoteTally } from '#ui/cluster/protocols/vote-tally.ts';
-import type { SeatView, SeatProgress } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView, SeatProgress } from '#runtime/cluster/seat-view.ts';
 
 export type SlotPhase = 'prePrepare' | 'prepare' | 'commit';
 

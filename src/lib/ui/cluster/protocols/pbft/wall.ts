@@ -4,7 +4,7 @@
  */
 import { detailOf, type SlotSummary } from '#protocols/pbft/summary.ts';
 import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import {
   wallBatchCell,
   wallTextCell,

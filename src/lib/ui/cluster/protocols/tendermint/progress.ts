@@ -1,7 +1,7 @@
 /** What a replica of Tendermint waits for, for its node on the ring. */
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { detailOf, voteMarks } from '#protocols/tendermint/summary.ts';
-import type { SeatProgress } from '#ui/cluster/model/seat-view.ts';
+import type { SeatProgress } from '#runtime/cluster/seat-view.ts';
 
 /** The replica's vote count for the proposal of its current round; `null` while there is no proposal. */
 export function tendermintProgressOf(summary: ReplicaSummary): SeatProgress | null {

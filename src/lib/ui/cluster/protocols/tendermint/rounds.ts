@@ -18,7 +18,7 @@ import {
   isCorroborated,
   highestCorroboratedNumber,
 } from '#runtime/room/corroboration.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { valueLabelsOf, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
 /** A value, and the round in which it was locked, got a quorum of prevotes, or was decided. */

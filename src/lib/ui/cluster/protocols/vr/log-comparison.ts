@@ -3,7 +3,7 @@ import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { type VrDetail, shownOpsMax } from '#protocols/vr/summary.ts';
 import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { valueLabelsOf, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 
 type Seat = Pick<SeatView, 'id' | 'name' | 'summary' | 'condition' | 'confirmationsNeeded'>;

@@ -1,7 +1,7 @@
 /** Zab's table for the wall: each replica's progress through a leader change. */
 import type { ZabDetail } from '#protocols/zab/summary.ts';
 import { eraColour } from '#ui/base/kit/graphics/colours.ts';
-import { isSeatAlive } from '#ui/cluster/model/seat-view.ts';
+import { isSeatAlive } from '#runtime/cluster/seat-view.ts';
 import {
   wallTextCell,
   type WallCell,

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { type SeatView, seatView, type SeatViewInput } from '#ui/cluster/model/seat-view.ts';
+  import { type SeatView, seatView, type SeatViewInput } from '#runtime/cluster/seat-view.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { valueColour } from '#ui/base/kit/graphics/colours.ts';
   import type { Face } from '#ui/cluster/model/faces.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { type SeatView, isLeading } from '#ui/cluster/model/seat-view.ts';
+  import { type SeatView, isLeading } from '#runtime/cluster/seat-view.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { replicaConditionLabels } from '#ui/cluster/model/seat-text.ts';
   import { formatDuration } from '#ui/base/kit/text/durations.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';

@@ -2,7 +2,7 @@
   import type { Attachment } from 'svelte/attachments';
   import { on } from 'svelte/events';
   import type { RemovedLogEntries } from '#ui/cluster/time/stage-history.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { logColumns } from './columns.ts';
   import LogCommand from './LogCommand.svelte';
   import LogEntry from './LogEntry.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { copyCountText, describeStripCard, dotsMax, type StripCard } from './log-strip.ts';
 
   /** One entry of the log strip. It is dashed until it is committed. */

@@ -8,7 +8,7 @@ import {
   type ValueLabelOptions,
 } from '#ui/cluster/model/value-labels.ts';
 import { highestPlausibleNumber, isCorroborated } from '#runtime/room/corroboration.ts';
-import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isReplicaDown, type SeatView } from '#runtime/cluster/seat-view.ts';
 
 export type LogCell =
   | {

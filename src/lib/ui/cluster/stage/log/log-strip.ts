@@ -24,7 +24,7 @@ import {
   isReplicaDown,
   isSeatAlive,
   type SeatView,
-} from '#ui/cluster/model/seat-view.ts';
+} from '#runtime/cluster/seat-view.ts';
 import {
   colouredValueIn,
   filteredValueColour,

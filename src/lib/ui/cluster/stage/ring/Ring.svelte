@@ -7,7 +7,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { describeCutLinks, faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
   import { movedAcross } from '#ui/cluster/model/partition.ts';
-  import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+  import { isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import NameTag from '#ui/cluster/signs/NameTag.svelte';
   import { haloRadii } from '#ui/cluster/signs/proportions.ts';

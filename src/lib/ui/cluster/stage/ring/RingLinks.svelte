@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import { faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import CutMark from '#ui/cluster/signs/CutMark.svelte';
   import { headingDegrees, interpolatePoint, trimSegment, type Point } from './geometry.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import ReplicaSign from '#ui/cluster/signs/ReplicaSign.svelte';
   import type { StageClock } from '#ui/cluster/time/stage-clock.ts';

@@ -7,7 +7,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { clamp } from './geometry.ts';
   import { statusWordsOf } from './seat-look.ts';

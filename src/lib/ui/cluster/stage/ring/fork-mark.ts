@@ -1,6 +1,6 @@
 /** Places the sign of a fork: "≠" between two replicas that have committed different things. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { haloRadii } from '#ui/cluster/signs/proportions.ts';
 import {
   distanceBetween,

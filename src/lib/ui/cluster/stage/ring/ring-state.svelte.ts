@@ -6,7 +6,7 @@ import { distinctInitialsOf } from '#ui/base/kit/text/names.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
 import { facesOf } from '#ui/cluster/model/faces.ts';
-import { isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
 import { haloRadii } from '#ui/cluster/signs/proportions.ts';
 import { wordRadiusMin } from './face-words.ts';

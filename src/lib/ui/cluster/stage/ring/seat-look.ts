@@ -12,7 +12,7 @@ import {
   isReplicaDown,
   isSeatAlive,
   type SeatView,
-} from '#ui/cluster/model/seat-view.ts';
+} from '#runtime/cluster/seat-view.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import type { ReplicaLook } from '#ui/cluster/signs/replica-look.ts';
 import type { SignSymbol } from '#ui/cluster/signs/symbols.ts';

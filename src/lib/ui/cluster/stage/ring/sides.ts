@@ -7,7 +7,7 @@ import { isUntrusted } from '#ui/cluster/headline/claims.ts';
 import { mayVote } from '#ui/cluster/headline/reach.ts';
 import { faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
-import { isVotingNow, isVotingSeat, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingNow, isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 
 export interface RingSide {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import type { ManualStep } from '#runtime/tab/replica/waiting-input.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';

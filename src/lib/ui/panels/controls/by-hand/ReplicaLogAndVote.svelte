@@ -3,7 +3,7 @@
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { describeLogProgress } from '#ui/cluster/model/seat-text.ts';
 

@@ -2,7 +2,7 @@
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { liveStageClock } from '#ui/cluster/time/stage-clock.ts';
-  import type { SeatView } from '#ui/cluster/model/seat-view.ts';
+  import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import NameTag from '#ui/cluster/signs/NameTag.svelte';
   import { seatSentence } from '#ui/cluster/stage/captions.ts';

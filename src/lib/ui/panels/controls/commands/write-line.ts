@@ -11,7 +11,7 @@ import { typedCommandText } from '#ui/cluster/model/batch-text.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
 import { lastWriteOf } from '#ui/cluster/model/faces.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
-import { isVotingNow, isLeading, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isVotingNow, isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { LostWrite, LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
 import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
 import { partitionSideWith } from '#ui/cluster/model/partition.ts';

@@ -7,7 +7,7 @@
 <script lang="ts">
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { isReplicaDown, type SeatView } from '#ui/cluster/model/seat-view.ts';
+  import { isReplicaDown, type SeatView } from '#runtime/cluster/seat-view.ts';
 
   /** Shows the writes that a lying disk has acknowledged but not stored, as a paper tray that tips over in a crash. */
   const { seat }: { readonly seat: SeatView } = $props();

@@ -8,7 +8,7 @@ import {
   isVotingNow,
   isLeading,
   type SeatView,
-} from '#ui/cluster/model/seat-view.ts';
+} from '#runtime/cluster/seat-view.ts';
 import { partitionSideWith } from '#ui/cluster/model/partition.ts';
 import { formatDiskWriteTime } from '#ui/cluster/model/seat-text.ts';
 import type { ControlsView } from '../controls-view.ts';

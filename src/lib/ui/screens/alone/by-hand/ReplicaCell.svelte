@@ -4,7 +4,7 @@
   import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
-  import { type SeatView, isReplicaDown, isLeading } from '#ui/cluster/model/seat-view.ts';
+  import { type SeatView, isReplicaDown, isLeading } from '#runtime/cluster/seat-view.ts';
   import { isSeatIsolated } from '../controls-view.ts';
   import type { SimulatedCluster } from '../simulated-cluster.svelte.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';

@@ -10,7 +10,7 @@ import { harmIn, leadershipOf } from '#ui/cluster/headline/claims.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import { lastWriteOf } from '#ui/cluster/model/faces.ts';
 import { suggestedPartition } from '#ui/cluster/model/partition.ts';
-import { isLeading, isSeatAlive, type SeatView } from '#ui/cluster/model/seat-view.ts';
+import { isLeading, isSeatAlive, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { RoomActions, RoomView } from '../room-view.ts';
 
 /** What a visitor can have seen: `fork` is the harm of a lie without signatures, and `conviction` the proof of one. */

@@ -23,7 +23,7 @@ const harness = harnessOf('generals');
 async function endOf(script: Script) {
   const { last, observer } = await playTimeline(script);
   const decisions = last.replicas.map(({ summary }) => summary?.instances?.past[0]?.decision);
-  const convicted = last.convictions.map(
+  const convicted = last.cluster.convictions.map(
     ({ accused, kind }) => `${kind} ${observer.name(accused)}`,
   );
   return [decisions.map((one) => one ?? '-').join(''), observer.violation?.id, ...convicted];

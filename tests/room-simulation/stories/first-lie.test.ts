@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
 import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
-import { harmIn } from '#ui/cluster/headline/claims.ts';
 import { lieDrawnMsMax } from '#ui/cluster/lies/drawn-lie.ts';
 import { loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { momentOfProof } from '#ui/cluster/lies/proof-moment.ts';
@@ -32,6 +31,7 @@ import {
   waitForLeader,
 } from './helpers/screen.ts';
 import { expectOnScreens, expectWithin, inOrderedRoom, waitFor } from './helpers/story.ts';
+import { harmIn } from '#runtime/cluster/verdicts.ts';
 
 const menus = new Map(
   await Promise.all(

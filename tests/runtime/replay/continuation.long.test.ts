@@ -7,7 +7,6 @@ import { setupFromSavedRun } from '#ui/screens/saved-run/continue-run.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import { wallClockOf } from '#ui/base/kit/text/durations.ts';
 import { stagePictureAt } from '#ui/cluster/time/stage-history.ts';
-import { membershipOf } from '#ui/screens/alone/simulated-picture.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import {
   harnessOf,
@@ -48,7 +47,7 @@ test.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: logProto
     expect(timeline.last.commands).toMatchObject([{ state: 'done' }]);
     applyActions(timeline, { type: 'restart', machine }, putAction(8, 'again'));
     timeline.advance(timeline.now + 5_000);
-    const { members } = membershipOf(timeline.last, timeline.genesis);
+    const { members } = timeline.last.cluster.membership;
     const inside = simulation.machines.filter(({ self }) => members.includes(self));
     expect(new Set(inside.map(({ service }) => service?.digest())).size).toBe(1);
     expect(simulation.counts.refused).toBe(0);

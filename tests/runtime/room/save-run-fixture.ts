@@ -17,6 +17,8 @@ import { genesisOf, recordLikeTabs } from '../replay/saved-run-fixtures.ts';
 
 export const gzipText = (text: string): Promise<Bytes> => gzip([new TextEncoder().encode(text)]);
 
+const noRecord = { lines: () => [], gaps: [], omitted: [], members: [], hides: () => false };
+
 export class SaveRunFixture {
   readonly clock = new ManualClock();
   readonly genesis: Genesis;
@@ -74,7 +76,7 @@ export class SaveRunFixture {
       run: { genesis, setting: { voters: ids }, membership: { members: ids } },
     } as unknown as RoomSession;
     const { signal } = new AbortController();
-    return buildSavedRun(session, {
+    return buildSavedRun(session, noRecord, {
       anonymous: false,
       onProgress: () => undefined,
       signal,

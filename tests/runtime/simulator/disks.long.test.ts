@@ -260,7 +260,7 @@ test('[DK3] under PBFT, a primary that forgot its proposal is convicted, and the
   pass(timeline, 20);
   applyActions(timeline, restart(L), putAction(L, 'soup'));
   pass(timeline);
-  expect(timeline.last.convictions.map(({ accused }) => accused)).toEqual([
+  expect(timeline.last.cluster.convictions.map(({ accused }) => accused)).toEqual([
     screenOf(timeline, L).seat.id,
   ]);
   expect(runScript({ harness: harnessOf('pbft') }, timeline.script).violation).toBeNull();

@@ -147,7 +147,7 @@
     saveTranscript: () => void saveTranscript(screen.session),
     findStep: createStepFinder(screen.session),
     giveSample: (seats) => screen.session.files.giveSample(seats),
-    saveRun: (options) => saveRun(screen.session, options),
+    saveRun: (options) => saveRun(screen, options),
     leave: () => onLeave(),
   });
 

@@ -16,16 +16,9 @@ import type { RoomConfigUpdate } from '#runtime/room/config/config-store.ts';
 import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
-import { trustedClaimSource } from '#runtime/room/corroboration.ts';
-import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
 import { botSeatsOf } from '#ui/panels/bots/bot-seats.ts';
-import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
-import type { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
 import { publishClusterToHall } from '#ui/screens/room/hall-publisher.ts';
 import { LiveCluster } from '#ui/screens/room/live-cluster.ts';
-import { isEpochUnsafe } from '#runtime/room/accountability/tolerance.ts';
-import { RoomLies } from '#ui/cluster/lies/room-lies.ts';
-import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { doorViewOf } from '#ui/panels/people/door-view.ts';
 import { rollCallViewOf } from '#ui/panels/people/roll-call-view.ts';
 import { withServerLoss } from '#ui/cluster/status/server-loss.ts';
@@ -47,7 +40,6 @@ import { openActivityControllers, type ActivityControllers } from './activities.
 import { SeatChoice } from './seat-choice.svelte.ts';
 import { TabStatusTracker, type TabStatus } from './tab-status.ts';
 import { leaderActionsInRoom } from '#ui/panels/controls/leader-actions.ts';
-import { liveSeatViewsOf } from '#ui/screens/room/seat-views.ts';
 import { seatPlanOf } from '#ui/panels/epoch/epoch-choice.ts';
 import { tabHealthOf } from '#ui/cluster/measure/tab-health.ts';
 import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';
@@ -57,15 +49,10 @@ import { partitionCannotEndText } from '#ui/panels/controls/fault-forecast.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import { withFacilitatorName, hallInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
 import { RedrawScheduler } from '#ui/base/kit/redraw-scheduler.ts';
-import type { SeatView } from '#runtime/cluster/seat-view.ts';
-import { SeatTrackers } from '#runtime/cluster/seat-tracker.ts';
 import { roomSplitViewOf } from '#ui/screens/groups/room-split-view.ts';
-import { storeViewOf } from '#ui/cluster/model/store-view.ts';
-import { PictureHistory } from '#ui/screens/room/picture-history.ts';
 import { SlowWrite } from '#ui/screens/room/slow-write.ts';
 import { SuggestionTracker } from '#ui/screens/room/suggestions/suggestion-tracker.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
-import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
 import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
@@ -74,11 +61,12 @@ import {
   type UntrustedTextFilter,
 } from '#ui/cluster/model/untrusted/text-filter.ts';
 import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
-import { commandSchema } from '#protocols/shared/contract/service/client.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { missingHiddenFingerprints } from '#ui/cluster/model/untrusted/hideable-texts.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
+import { messagesSentIn } from '#runtime/cluster/cluster-model.ts';
+import { lossTexts } from '#ui/cluster/model/events/order-texts.ts';
 
 /** An idle screen takes a snapshot only this often, in ms, to save battery. */
 const idleMs = 2_000;
@@ -109,7 +97,6 @@ export class RoomScreen {
   };
   readonly #filter: () => UntrustedTextFilter;
   readonly #tagging: UntrustedTextTagger;
-  readonly #history = new PictureHistory();
   readonly timeTravel: TimeTravel;
   readonly session: ScreenSession;
   /** The facilitator's buttons. */
@@ -124,17 +111,10 @@ export class RoomScreen {
   readonly #isDemo: () => boolean;
   #siteUrl = '';
   readonly #platform: MemberPlatform;
-  readonly #eventLog = new EventLog(
-    () => this.#platform.clock.now(),
-    () => this.#platform.clock.wallClock() - this.#platform.clock.now(),
-  );
-  readonly #commands = new CommandHistory();
   readonly #slowWrite: SlowWrite;
   readonly #suggestions: SuggestionTracker;
-  readonly #eventLogger: EventLogger;
-  /** The current epoch's cluster, as its traces show it; `null` before the first epoch. */
-  #liveCluster: LiveCluster | null = null;
-  #lies: RoomLies | null = null;
+  /** What this screen knows of the cluster. */
+  readonly cluster: LiveCluster;
   readonly #measurements = new RoomMeasurements();
   readonly #stop: (() => void)[] = [];
   #signaling: SignalingView = { state: 'none', text: '' };
@@ -152,8 +132,12 @@ export class RoomScreen {
     this.#platform = handle.session.platform;
     this.#inviteHash = inviteHash;
     this.seatChoice = new SeatChoice(handle);
+    this.cluster = new LiveCluster(handle, {
+      onSteps: (steps) => this.#slowWrite.addSteps(steps),
+      onLoaded: () => this.#redraw.soon(),
+    });
     this.timeTravel = new TimeTravel({
-      run: () => this.#history.filteredBy(this.filterText),
+      run: () => this.cluster.history.filteredBy(this.filterText),
       broadcast: (order) => this.session.broadcast(order),
       pageClock: this.#platform.clock,
     });
@@ -167,11 +151,6 @@ export class RoomScreen {
     moderation.writers.load(this.#platform.tabStorage, this.#writersKey);
     this.facilitatorActions = facilitatorActionsOf(handle, (problem) => this.setProblem(problem));
     this.seater = new Seater(this.session, this.facilitatorActions);
-    this.#eventLogger = new EventLogger(
-      this.#eventLog,
-      memberNameTag,
-      (id) => this.session.run?.claimSource(id) ?? trustedClaimSource,
-    );
     this.#stop.push(
       this.session.listen((event) =>
         this.#onSessionEvent(this.#tagging.event(event, this.session)),
@@ -219,6 +198,7 @@ export class RoomScreen {
   close(): void {
     for (const stop of this.#stop) stop();
     this.#redraw.close();
+    this.cluster.record.close();
     this.reach.close();
     this.seater.close();
     this.#slowWrite.end();
@@ -255,7 +235,7 @@ export class RoomScreen {
 
   /** Ends the picture of a lie. */
   closeLie(): void {
-    this.#lies?.goOn();
+    this.cluster.presenter?.goOn();
     this.#redraw.now();
   }
 
@@ -323,20 +303,21 @@ export class RoomScreen {
       this.#problem = '';
     } else if (loss) {
       this.#lostEpoch = before.genesis.genesis;
-      this.#problem = this.#eventLogger.reportLoss(loss);
+      this.#reportLoss(loss);
     }
   }
 
+  #reportLoss(loss: keyof typeof lossTexts): void {
+    this.#problem = lossTexts[loss];
+    this.cluster.notice(this.#problem, 'warning');
+  }
+
   #onSent(id: number | null, command: ClientCommand): void {
-    const self = this.session.id;
     this.#problem = id === null ? 'No cluster runs yet, so nothing can be written.' : '';
     if (id === null) return;
-    this.#lies?.goOn();
-    const tagged = this.#tagging.data(commandSchema, command, self, self);
-    this.#commands.sent(id, tagged, this.#platform.clock.now());
     // With the timeouts *Lecture*, every message is really delayed, so a write is slow already.
     const isFast = this.session.run?.setting.timing.flightTicks === 0;
-    if (isFast && tagged.op !== 'get') this.#slowWrite.sent(id, tagged);
+    if (isFast && command.op !== 'get') this.#slowWrite.sent(id, command);
   }
 
   #onLinkSet({ peer, cut }: LinkFault): void {
@@ -345,21 +326,12 @@ export class RoomScreen {
   }
 
   #onSessionEvent(event: SessionEvent): void {
+    // A mere heartbeat needs no extra redraw, unless other updates may have been waiting for it.
+    if (!this.cluster.onSessionEvent(event)) return;
     switch (event.type) {
-      case 'steps':
-      case 'machine':
-      case 'faults':
-      case 'store': {
-        const now = this.#platform.clock.now();
-        // A mere heartbeat needs no extra redraw, unless other updates may have been waiting for it.
-        if (!this.#liveCluster?.receive(event, now)) return;
-        this.#advance(now);
-        break;
-      }
       case 'roomConfig': {
-        if (event.hasLostOrders) this.#problem = this.#eventLogger.reportLoss('orders');
+        if (event.hasLostOrders) this.#reportLoss('orders');
         this.#reportEpochLoss(event);
-        this.#eventLogger.roomConfig(event);
         this.#freeSeatsAfterRemoval(event);
         // Redraw the lobby at once: buttons such as *One seat more* compute their new value from the displayed one.
         if (this.session.isFacilitator && !this.session.roomConfig?.genesis) {
@@ -368,10 +340,7 @@ export class RoomScreen {
         break;
       }
       case 'epoch':
-        // Show the remaining events of the previous epoch at once.
-        this.#advance(Infinity);
         this.#begin(event.run);
-        this.#commands.forgetWaiting();
         this.#slowWrite.end();
         this.session.moderation.writers.save(
           this.#platform.tabStorage,
@@ -386,28 +355,10 @@ export class RoomScreen {
         this.#onSent(event.id, event.command);
         break;
       case 'settled':
-        this.#commands.answered(event, this.#platform.clock.now());
         this.#slowWrite.answered(event);
-        break;
-      case 'changed':
-        this.#lies?.update(() =>
-          liveSeatViewsOf(this.session, this.#seatTrackers, this.#platform.clock.now()),
-        );
-        break;
-      case 'declared':
-        if (event.declaration.behaviours.length > 0) this.#cluster?.forks.distrust(event.from);
-        this.#eventLogger.forensics(event);
-        break;
-      case 'convicted':
-      case 'doubt':
-      case 'forked':
-        this.#eventLogger.forensics(event);
         break;
       case 'lookBack':
         this.timeTravel.follow(event);
-        break;
-      case 'link':
-        this.#eventLogger.link(event.status);
         break;
       case 'noted':
       case 'stepped':
@@ -425,42 +376,8 @@ export class RoomScreen {
   }
 
   #begin(run: EpochRun): void {
-    const { setting, genesis } = run;
-    const isOurs = (id: MemberId): boolean =>
-      [this.session, ...this.#handle.bots.sessions].some((session) => session.id === id);
-    const requestStatus = new LeaderRequestStatus(isOurs, memberNameTag);
-    this.#liveCluster = new LiveCluster(run, {
-      self: this.session.id,
-      eventLogger: this.#eventLogger,
-      requestStatus,
-      seesAcross: (id) => this.session.isFacilitator && this.session.links.isOnOtherSide(id),
-    });
-    const { proposals } = this.#liveCluster.tracker;
-    this.#lies = new RoomLies(this.session, run, proposals, this.#redraw.soon);
-    proposals.persistIn(
-      this.#platform.tabStorage,
-      `synod-proposals/${this.session.id}/${genesis.epoch}`,
-    );
-    this.#measurements.begin(setting);
+    this.#measurements.begin(run.setting);
     this.reach.begin(run);
-    this.#eventLogger.newEpoch(genesis);
-  }
-
-  /** Applies all trace updates that can be shown at `now`. */
-  #advance(now: number): void {
-    this.#forgetRemoved();
-    this.#slowWrite.addSteps(this.#liveCluster?.advance(now, this.#platform.clock.now()) ?? []);
-    this.#cluster?.checkForFork(isEpochUnsafe(this.session));
-    this.#commands.settle(this.#eventLogger.committed, now, this.#liveCluster?.patienceMs ?? 0);
-  }
-
-  /** Deletes everything that removed members have reported, also from the time travel history (T4). */
-  #forgetRemoved(): void {
-    const { removed } = this.session.moderation.rules;
-    this.#liveCluster?.readmitExcept(removed);
-    for (const id of removed) {
-      if (this.#liveCluster?.remove(id)) this.#history.forget(id);
-    }
   }
 
   /** Whether the view stays the same until the next event, because it shows no running timer or elapsed time. */
@@ -500,9 +417,8 @@ export class RoomScreen {
     const { session } = this;
     const now = this.#platform.clock.now();
     session.traceReceiver.want(this.#showsAllSteps || this.#isInspecting ? 'full' : 'brief');
-    this.#advance(now);
-    const seatTrackers = this.#seatTrackers;
-    const seats = this.#seats(now);
+    const { cluster, reach } = this;
+    const seats = cluster.seats().map((seat) => ({ ...seat, isInReach: reach.has(seat.id) }));
     const { facilitator, group } = this.#handle;
     // The first member of a group signs the group's epochs, but does not get a facilitator's controls.
     const mayOrder = facilitator.isOpen && !group;
@@ -524,21 +440,12 @@ export class RoomScreen {
       tabUrl: this.#inviteHash,
       isDemo: this.#isDemo(),
     };
-    const { forensics = null, lie = null } = this.#lies?.at(now, seats, this.reach) ?? {};
-    const present = {
-      header,
-      seats,
-      flights: this.#cluster?.flights.at(now) ?? [],
-      events: this.#eventLog.lines,
-      commands: this.#commands.lines,
-      store: storeViewOf(session, this.#cluster?.store ?? null),
-      convictions: forensics?.convictions ?? [],
-      lie,
-      isForked: Boolean(forensics?.fork),
-    };
-    const picture = this.#history.keep(present, now, seatTrackers.sent);
+    const { forensics, ...present } = cluster.present(seats, reach);
+    const sent = cluster.presenter ? messagesSentIn(cluster.presenter.state) : {};
+    const events = cluster.eventLog.lines;
+    const picture = cluster.history.keep({ ...present, header, events }, now, sent);
     const slowWrite = this.#slowWrite.update(picture, now);
-    const counts = this.#measurements.counts(seatTrackers, seats.length, now);
+    const counts = this.#measurements.counts(seats, sent, now);
     return { picture, slowWrite, counts, forensics, hall, seatPlan, guests, mayOrder };
   }
 
@@ -547,30 +454,26 @@ export class RoomScreen {
     const { session } = this;
     const { picture, mayOrder, ...stage } = this.#stage();
     const { header, seats } = picture;
-    const seatTrackers = this.#seatTrackers;
+    const { presenter, eventLog, commands } = this.cluster;
     const docked = seats.find(({ id }) => id === this.reach.docked);
     const liar = stage.forensics?.liar ?? null;
     return {
       ...picture,
       ...stage,
-      events: this.#eventLog.lines,
-      steps: this.#cluster?.steps ?? null,
+      events: eventLog.lines,
+      steps: presenter?.steps ?? null,
       isPastCoarse: Boolean(session.run?.membership.isLarge) && !this.#showsAllSteps,
-      pendingSteps: pendingStepsInRoom(session, this.#commands.lines),
-      replica: replicaPanelViewInRoom(session, seatTrackers.of(session.id), {
-        header,
-        seats,
-        liar,
-      }),
+      pendingSteps: pendingStepsInRoom(session, commands.lines),
+      replica: replicaPanelViewInRoom(session, { header, seats, liar }),
       docked: docked ? dockedReplicaOf(docked, this.reach.card) : null,
       leadership: leaderActionsInRoom(this.#handle, seats),
-      requestStatus: this.#cluster?.requestStatus.text ?? '',
-      faults: seatTrackers.of(session.id).faults,
+      requestStatus: presenter?.requestStatus.text ?? '',
+      faults: this.#ownFaults,
       members: lobbyMembersOf(session),
       people: peopleViewOf(session),
       linearizability: this.#measurements.linearizability,
       files: session.files.state,
-      vitals: tabHealthOf(session, seatTrackers, this.#storage),
+      vitals: tabHealthOf(session, presenter?.state.seats ?? {}, this.#storage),
       door: doorViewOf(this.#handle),
       rollCall: rollCallViewOf(this.#handle),
       split: roomSplitViewOf(this.#handle, this.#signaling),
@@ -582,35 +485,24 @@ export class RoomScreen {
     };
   }
 
-  #seats(now: number): readonly SeatView[] {
-    const fork = this.#cluster?.forks.found;
-    const seats = liveSeatViewsOf(this.session, this.#seatTrackers, now, fork);
-    return seats.map((seat) => ({ ...seat, isInReach: this.reach.has(seat.id) }));
-  }
-
   /** The card of this member's replica, for the dock of another screen; `null` without a seat. */
   #card(): ReplicaCard | null {
     const { session } = this;
     const { picture, forensics } = this.#stage();
     const { header, seats } = picture;
-    const tracker = this.#seatTrackers.of(session.id);
     const context = {
       header,
       seats,
       liar: forensics?.liar ?? null,
       name: memberNameTag(session.id),
     };
-    const replica = replicaPanelViewInRoom(session, tracker, context);
-    const toldLies = this.#lies?.told ?? [];
-    return replica && forensics && { seats, faults: tracker.faults, replica, forensics, toldLies };
+    const replica = replicaPanelViewInRoom(session, context);
+    const toldLies = this.cluster.lies?.told ?? [];
+    return replica && forensics && { seats, faults: this.#ownFaults, replica, forensics, toldLies };
   }
 
-  get #cluster(): ClusterTracker | undefined {
-    return this.#liveCluster?.tracker;
-  }
-
-  get #seatTrackers(): SeatTrackers {
-    return this.#cluster?.seats ?? new SeatTrackers();
+  get #ownFaults(): readonly LinkFault[] {
+    return this.cluster.presenter?.state.seats[this.session.id]?.settings.faults ?? [];
   }
 
   get #writersKey(): string {

@@ -1,12 +1,11 @@
 /** Gives lessons the parts of a room that they need. The member's secret key stays inside the cipher. */
 import { promoteGuests } from '#runtime/room/entry/promote-guests.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
-import { buildSavedRun } from '#runtime/room/recording/saved-run.ts';
 import { LessonCipher } from '#features/workshop/in-room/lesson-cipher.ts';
 import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
 import { tabLessonReplica } from './tab-replica.ts';
 
-export function workshopRoomOf(joined: JoinedRoom): WorkshopRoom {
+export function workshopRoomOf(joined: JoinedRoom, saveRun: WorkshopRoom['saveRun']): WorkshopRoom {
   const { session, seat, facilitator, hall, door, bots, group, coordinator } = joined;
   const { links, moderation, forensics } = session;
   return {
@@ -36,6 +35,6 @@ export function workshopRoomOf(joined: JoinedRoom): WorkshopRoom {
       wiped: players.filter((id) => forensics.declarationOf(id).lostDisk),
       isForked: Boolean(forensics.archive?.fork),
     }),
-    saveRun: (options) => buildSavedRun(session, options),
+    saveRun,
   };
 }

@@ -95,6 +95,21 @@ export const inputBudgets = {
     work: { ms: 3_000, msPerMebibyte: 20_000 },
   },
 
+  /** Limits on the record of a cluster's events, in a seat's database and in a file. */
+  record: {
+    /** A seat keeps this many compressed pieces, about 16 MiB. A new one replaces the oldest. */
+    piecesMax: 256,
+    pieceBytes: 65_536,
+    /** New events reach the disk within this time. A tab that dies without warning loses them. */
+    flushMs: 15_000,
+    /** The length of a file's record after decompression. */
+    charactersMax: 1_073_741_824,
+    /** The length of one text in an event, such as a value of the store. */
+    textCharactersMax: 1_048_576,
+    /** The most members in a list of names or of removals. */
+    membersMax: 8_192,
+  },
+
   /** The timeouts of *Save this run*, which downloads the recordings of the other members. */
   saving: {
     /** How long to wait for one chunk of a recording. */

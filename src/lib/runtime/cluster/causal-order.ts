@@ -11,7 +11,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { isLinkCut, type LinkFault } from '#runtime/controls/link-fault.ts';
 import { isLaterMoment, type LogicalMoment } from '#runtime/host/logical-clock.ts';
 import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
-import type { SessionEvent } from '#runtime/room/session-events.ts';
+import type { SeatUpdate } from './cluster-events.ts';
 import { RemoteClock } from './remote-clock.ts';
 
 /**
@@ -28,9 +28,6 @@ const waitingMax = 128;
 
 /** The gap that is inserted between two steps with the same timestamp, in ms. */
 const instantMs = 0.001;
-
-/** A session event about one seat. */
-export type SeatUpdate = Extract<SessionEvent, { type: 'steps' | 'machine' | 'faults' | 'store' }>;
 
 export interface ReceivedUpdate {
   readonly update: SeatUpdate;
@@ -77,7 +74,7 @@ type Cause = readonly [ReplicaId, LogicalMoment];
 type Ready = ReadonlyMap<ReplicaId, readonly Waiting[]>;
 
 export class CausalOrderBuffer {
-  readonly #self: ReplicaId;
+  readonly #self: ReplicaId | null;
   patienceMs: number;
   readonly #hearsDespiteCut: (id: ReplicaId) => boolean;
   readonly #seats = new Map<ReplicaId, Seat>();
@@ -85,12 +82,12 @@ export class CausalOrderBuffer {
   #lastAt = 0;
 
   /**
-   * @param self the member whose screen it is.
+   * @param self the member whose screen it is, if any.
    * @param patienceMs how long updates wait for their causes.
    * @param hearsDespiteCut whether the traces of a replica arrive although its link to `self` is cut.
    */
   constructor(
-    self: ReplicaId,
+    self: ReplicaId | null,
     patienceMs: number,
     hearsDespiteCut: (id: ReplicaId) => boolean = () => false,
   ) {
@@ -184,11 +181,11 @@ export class CausalOrderBuffer {
   /** Whether `cause` will not arrive soon: its replica is down, cut off, restarted, or was waited for in vain. */
   #isSilent([id, moment]: Cause, ready: Ready): boolean {
     const seat = this.#seat(id);
-    const own = this.#seat(this.#self);
+    const own = this.#self && this.#seat(this.#self);
     const reached = reach(seat, ready.get(id));
     const isCut =
       seat.faults.some((fault) => fault.peer === this.#self && isLinkCut(fault, 'out')) ||
-      own.faults.some((fault) => fault.peer === id && isLinkCut(fault, 'in'));
+      own?.faults.some((fault) => fault.peer === id && isLinkCut(fault, 'in'));
     if (isCut && !this.#hearsDespiteCut(id)) return true;
     return seat.isDown || reached[0] > moment[0] || isLaterMoment(seat.owes, reached);
   }

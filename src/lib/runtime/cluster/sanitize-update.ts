@@ -10,9 +10,8 @@ import {
   effectsPerKindMax,
   type WireTraceEffect,
   type WireTraceEvent,
-  type TraceBatch,
 } from '#runtime/host/trace-wire.ts';
-import type { SeatUpdate } from './causal-order.ts';
+import type { SeatUpdate, StepBatch } from './cluster-events.ts';
 
 export interface ClusterRoster {
   readonly protocol: AnyOutline;
@@ -35,11 +34,11 @@ export function sanitizeSeatUpdate(update: SeatUpdate, cluster: ClusterRoster): 
   }
 }
 
-function confinedBatch(batch: TraceBatch<unknown>, cluster: ClusterRoster): TraceBatch<unknown> {
+function confinedBatch(batch: StepBatch, cluster: ClusterRoster): StepBatch {
   return {
     ...batch,
     heard: only(batch.heard, cluster.members),
-    summary: confinedSummary(batch.summary, cluster),
+    summary: batch.summary && confinedSummary(batch.summary, cluster),
     events: batch.events.map((event) => ({ ...event, effects: confinedEffects(event, cluster) })),
   };
 }

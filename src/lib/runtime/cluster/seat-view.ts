@@ -1,8 +1,6 @@
 /**
- * The model: what every screen knows of a cluster, whether it is live, simulated or saved. Traces become seats (this
- * file), messages (in-flight-messages.ts) and events (events/). cluster-tracker.ts joins the three. Components take these as
- * props and call back; they never hold a replica, a link or a socket. All times are milliseconds of
- * `performance.now()` on this page unless a comment says otherwise.
+ * A seat as every screen draws it, whether its cluster is live, simulated or saved. Components take it as a prop and
+ * call back; they never hold a replica, a link or a socket. All times are ms on the observer's clock.
  */
 import type { ReplicaId, MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -76,6 +74,8 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
   /** The latest lag report of the seat's tab; `null` if none has arrived, or several replicas share the tab. */
   readonly lag: TabLagReport | null;
   readonly summary: ReplicaSummary | null;
+  /** Whether `summary` is `null` because a saved run lacks it. */
+  readonly isUnrecorded?: boolean;
   /** The running election timer: when it was set here, and how long it runs. `null` for leaders and stopped clocks. */
   readonly timer: { readonly setAt: number; readonly ticks: number } | null;
   /** The tab-to-tab link from this tab; `null` for this tab's seat and outside a room. */
@@ -84,7 +84,6 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
   readonly waiting?: number;
 }
 
-/** What a live room, a simulated cluster or a saved run knows of a seat. */
 export type SeatViewInput = Pick<SeatView, 'id' | 'name' | 'index' | 'condition' | 'summary'> &
   Partial<Omit<SeatView, 'membership'>>;
 

@@ -25,7 +25,7 @@ export function seatSlownessOf(heard: {
   readonly lag: TabLagReport | null;
   readonly stale: boolean;
   readonly heardAgoMs: number | null;
-  readonly link: LinkStatus | null;
+  readonly link: Pick<LinkStatus, 'deviceAnswers'> | null;
 }): SeatSlowness | null {
   const { lag, stale, heardAgoMs, link } = heard;
   const silentMs = heardAgoMs ?? 0;

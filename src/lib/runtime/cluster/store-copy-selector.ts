@@ -4,7 +4,7 @@
  * on which others agree (T4).
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { SeatUpdate } from './causal-order.ts';
+import type { SeatUpdate } from './cluster-events.ts';
 
 export type StoreCopy = Extract<SeatUpdate, { type: 'store' }>;
 

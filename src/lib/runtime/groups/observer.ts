@@ -1,21 +1,17 @@
-/**
- * Follows one cluster of a group through its replicas' traces. It judges them with the code behind a room's headline,
- * but needs no screen, because a phone that is not drawing must report too.
- */
+/** Follows one cluster of a group without a screen, because a phone that is not drawing must report too. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
+import type { ClusterEvent, EpochStart } from '#runtime/cluster/cluster-events.ts';
+import { ClusterModel, seatIn } from '#runtime/cluster/cluster-model.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
+import { seatViewsOf } from '#runtime/cluster/seat-views.ts';
+import { harmIn } from '#runtime/cluster/verdicts.ts';
 import { offeredWordIndexOf } from '#runtime/controls/sample-commands.ts';
-import type { TraceBatch } from '#runtime/host/trace-wire.ts';
-import { ForkDetector } from '#runtime/room/accountability/fork-detector.ts';
-import { findHarm } from '#runtime/room/accountability/harm.ts';
-import { isEpochUnsafe, liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
-import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
-import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { GroupClusterReport } from '#runtime/hall/group-messages.ts';
+import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 
 interface Progress {
-  readonly summary: ReplicaSummary;
   /** The highest commit index or instance seen so far. The replica's current value may be lower after a restart. */
   readonly reached: number;
   /** When `reached` last grew; `-Infinity` if it has not grown since this page first saw the replica. */
@@ -34,34 +30,35 @@ function firstOfferedWordIn({ log, commitIndex, lastWrite }: ReplicaSummary): nu
 
 export class ClusterObserver {
   readonly run: EpochRun;
-  readonly #session: ScreenSession;
-  readonly #forks: ForkDetector;
+  readonly #model: ClusterModel;
   readonly #progress = new Map<ReplicaId, Progress>();
 
-  constructor(session: ScreenSession, run: EpochRun) {
+  constructor(run: EpochRun, epoch: EpochStart) {
     this.run = run;
-    this.#session = session;
-    this.#forks = new ForkDetector((id) => run.claimSource(id));
+    this.#model = new ClusterModel(epoch, run.enteredAt);
   }
 
-  add(from: ReplicaId, { summary, digests = [] }: TraceBatch<unknown>): void {
-    const { clock, forensics } = this.#session;
-    if (!this.run.setting.voters.includes(from)) return;
+  add(event: ClusterEvent, now: number): void {
+    if (event.type === 'steps' && !this.#model.accepts(event)) return;
+    this.#model.apply(event, now);
+    if (event.type !== 'steps' || !event.batch.summary) return;
+    const { summary } = event.batch;
     const position = summary.instances?.open.instance ?? summary.commitIndex;
-    const { reached = position, grewAt = -Infinity, says } = this.#progress.get(from) ?? {};
-    this.#progress.set(from, {
-      summary,
+    const { reached = position, grewAt = -Infinity, says } = this.#progress.get(event.from) ?? {};
+    this.#progress.set(event.from, {
       reached: Math.max(reached, position),
-      grewAt: position > reached ? clock.now() : grewAt,
+      grewAt: position > reached ? now : grewAt,
       says: says ?? firstOfferedWordIn(summary),
     });
-    if (forensics.declarationOf(from).behaviours.length > 0) this.#forks.distrust(from);
-    this.#forks.add(from, digests);
-    this.#forks.check(isEpochUnsafe(this.#session));
+  }
+
+  /** The seats in the order of the roster. A report uses nothing of them that depends on the time. */
+  get seats(): readonly SeatView[] {
+    return seatViewsOf(this.#model.state, { self: null, name: String }, 0, this.run.setting.voters);
   }
 
   summaryOf(id: ReplicaId): ReplicaSummary | null {
-    return this.#progress.get(id)?.summary ?? null;
+    return seatIn(this.#model.state, id).summary;
   }
 
   /** The first of `offeredWords` that `id` has executed, as an index. Automatic writes use none of them. */
@@ -75,38 +72,22 @@ export class ClusterObserver {
     return protocolNamed(this.run.setting.protocol).isUnordered === true || grewAt > time;
   }
 
-  /** Whether this tab has verified evidence against `id`. */
-  isConvicted(id: ReplicaId): boolean {
-    return (
-      this.#session.forensics.archive?.convictions.some(({ accused }) => accused === id) ?? false
-    );
-  }
-
   /** Whether `id` is on one side of a fork, and another side is at least as large. */
   isForked(id: ReplicaId): boolean {
-    const sides = this.#forks.found?.sides.map(({ seats }) => seats) ?? [];
+    const sides = this.#model.state.reportedFork?.sides.map(({ seats }) => seats) ?? [];
     const own = sides.find((side) => side.includes(id));
     return sides.some((side) => own && side !== own && side.length >= own.length);
   }
 
   /** How many replicas have really broken their protocol's rules. A lie that still waits has not. */
   get liars(): number {
-    return this.run.setting.voters.filter((id) => {
-      const { hasLied, lostWrites } = this.#session.forensics.declarationOf(id);
-      return hasLied || lostWrites || this.isConvicted(id);
-    }).length;
+    return this.seats.filter((one) => one.hasLied || one.hasLostWrites || one.liar === 'convicted')
+      .length;
   }
 
   get harm(): GroupClusterReport['harm'] {
-    if (this.#session.forensics.archive?.fork) return 'forked';
-    const { setting } = this.run;
-    const seats = setting.voters.map((id) => ({
-      id,
-      summary: this.summaryOf(id),
-      fork: this.#forks.found,
-    }));
-    const hasTooManyLiars = this.liars > liarsTolerated(setting, seats.length);
-    const harm = findHarm({ header: setting, seats }, { hasTooManyLiars });
+    if (this.#model.state.fork) return 'forked';
+    const harm = harmIn({ header: this.run.setting, seats: this.seats });
     return harm && (harm.type === 'stop' ? 'stopped' : 'forked');
   }
 }

@@ -11,6 +11,9 @@ import type {
   GroupReport,
 } from '#runtime/hall/group-messages.ts';
 import { ClusterObserver } from './observer.ts';
+import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
+import { ClusterFeed } from '#runtime/cluster/cluster-feed.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
 /** A replica counts as committing if it has committed within this many turns of the room's automatic writes, rests aside. */
 const recentTurns = 4;
@@ -18,19 +21,19 @@ const recentTurns = 4;
 export class GroupReporter {
   readonly #handle: JoinedRoom;
   readonly #watched = new WeakSet<ScreenSession>();
-  #observer: ClusterObserver | null = null;
+  /** The observer of the present cluster; `null` before the first epoch. */
+  observer: ClusterObserver | null = null;
 
   constructor(handle: JoinedRoom) {
+    const { session, bots } = handle;
+    const feed = new ClusterFeed(session);
     this.#handle = handle;
-    this.#watch(handle.session);
-  }
-
-  /** The observer of the present cluster; `null` before the first epoch. */
-  get observer(): ClusterObserver | null {
-    const { session } = this.#handle;
-    const { run } = session;
-    if (run !== this.#observer?.run) this.#observer = run && new ClusterObserver(session, run);
-    return this.#observer;
+    this.#add(feed.begin());
+    session.listen((event) => {
+      const isOfBot = (id: MemberId) =>
+        id !== session.id && bots.sessions.some((bot) => bot.id === id);
+      if (event.type !== 'steps' || !isOfBot(event.from)) this.#add(feed.translate(event));
+    });
   }
 
   /** Builds the tab's current report of its group. Call it about twice a second. */
@@ -38,7 +41,7 @@ export class GroupReporter {
     const { session, bots, group } = this.#handle;
     const { code, roomConfig } = session;
     const { observer } = this;
-    for (const member of bots.sessions) this.#watch(member);
+    for (const member of bots.sessions) if (member !== session) this.#watch(member);
     if (!observer) return { code, cluster: null };
     const { run } = observer;
     const { cluster, voters } = run.setting;
@@ -56,7 +59,7 @@ export class GroupReporter {
             ? replicaReportOf(member, observer)
             : [],
         ),
-        convicted: voters.flatMap((id, seat) => (observer.isConvicted(id) ? seat : [])),
+        convicted: observer.seats.flatMap(({ liar, index }) => (liar === 'convicted' ? index : [])),
         liars: observer.liars,
         harm: observer.harm,
         isNext: roomConfig?.next?.draft.roster.some(({ id }) => id === session.id) ?? false,
@@ -70,13 +73,18 @@ export class GroupReporter {
   #watch(member: ScreenSession): void {
     if (this.#watched.has(member)) return;
     this.#watched.add(member);
-    const { session, bots } = this.#handle;
     member.listen((event) => {
-      if (event.type !== 'steps' || member.run?.setting.cluster !== session.run?.setting.cluster)
-        return;
-      const reader = bots.sessions.find(({ id }) => id === event.from) ?? session;
-      if (member === reader) this.observer?.add(event.from, event.batch);
+      const isCurrent = member.run?.setting.cluster === this.observer?.run.setting.cluster;
+      if (event.type === 'steps' && event.from === member.id && isCurrent) this.#add([event]);
     });
+  }
+
+  #add(events: readonly ClusterEvent[]): void {
+    const { run, clock } = this.#handle.session;
+    for (const event of events) {
+      if (event.type === 'epoch' && run) this.observer = new ClusterObserver(run, event);
+      this.observer?.add(event, clock.now());
+    }
   }
 }
 

@@ -44,7 +44,7 @@ import type { ReplicaStepId, TracedEffect, TraceEvent } from './trace.ts';
 export const effectsPerKindMax = 12;
 
 /** Limits the work that one batch causes on every screen. An honest batch fills its frame before this limit. */
-const eventsPerBatchMax = 160;
+export const eventsPerBatchMax = 160;
 /** The most client requests whose commands the trace of a step includes. */
 const requestsPerStepMax = 2;
 

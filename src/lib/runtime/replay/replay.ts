@@ -10,14 +10,15 @@ import { timeBudgetMsFor, Stopwatch, type TimeSource } from '#runtime/budget/tim
 import { genesisDigest } from '#runtime/room/epoch/genesis.ts';
 import {
   isIncarnationHeader,
+  isRecordLine,
   parseSavedRunLine,
   type IncarnationHeader,
   type SavedRunHeader,
 } from '#runtime/room/recording/saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { readGzipLines } from '#runtime/room/recording/gzip-lines.ts';
-import { FormatVersionError } from '#runtime/version/formats.ts';
 import { ReplayedIncarnation, type IncarnationPosition } from './replayed-incarnation.ts';
+import { describeRunProblem } from './read-run.ts';
 
 export interface ReplayedRun {
   readonly run: SavedRunHeader;
@@ -61,12 +62,7 @@ export async function replaySavedRun(
       await onProgress(share, null);
     }
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    const { run, number } = reader;
-    if (error instanceof OverBudgetError) return failure(`The file is too much to play: ${why}.`);
-    if (!run && error instanceof FormatVersionError) return failure(why);
-    if (!run) return failure(`${noRun} (${why})`);
-    return failure(`The file is damaged at or after line ${number}: ${why}.`);
+    return failure(describeRunProblem(error, reader.run ? reader.number : 0));
   }
   const { run, incarnations, skipped } = reader;
   if (!run) return failure(noRun);
@@ -126,6 +122,7 @@ class Reader {
   async readLine(text: string): Promise<void> {
     this.number++;
     const incarnation = this.incarnations.at(-1);
+    if (this.run && !incarnation && isRecordLine(text)) return;
     if (incarnation && this.skipped.has(incarnation.member) && !isIncarnationHeader(text)) return;
     const beforeMs = this.#readTime();
     const line = parseSavedRunLine(text);

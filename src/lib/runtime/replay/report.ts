@@ -4,6 +4,7 @@ import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import {
   describeMissingRecording,
+  describeRecordGaps,
   type IncarnationHeader,
 } from '#runtime/room/recording/saved-run-format.ts';
 import {
@@ -87,7 +88,7 @@ export function replayReportOf({ run, incarnations }: ReplayedRun, code: string)
     title: `${run.anonymous ? 'An anonymous room' : `Room ${run.room}`}, ${results[state]}`,
     steps,
     incarnations: all,
-    gaps: run.missing.map(describeMissingRecording),
+    gaps: [...describeRecordGaps(run), ...run.missing.map(describeMissingRecording)],
     difference: different ? differenceReportOf(different, code) : null,
   };
 }

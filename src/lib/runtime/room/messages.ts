@@ -52,7 +52,7 @@ const faultsSchema = v.pipe(v.array(linkFaultSchema), v.maxLength(membersMax), v
 /** The maximum number of Byzantine behaviours that one replica may have at once. */
 const behavioursMax = 8;
 
-const behavioursSchema = v.pipe(
+export const behavioursSchema = v.pipe(
   v.array(v.omit(behaviourSchema, ['source', 'words'])),
   v.maxLength(behavioursMax),
 );

@@ -1,35 +1,34 @@
-/**
- * The format versions of the data that Synod stores or exports, and the error message for a version mismatch. Synod
- * never converts, changes or deletes data of another version. README.md says what each format covers.
- */
+/** The format versions of the data that Synod stores or exports. README.md says what each format covers. */
 
 export interface StoredFormat {
   /** The format's name in error messages, as in "This saved run is from …". */
   readonly name: string;
   /** A whole number from 1. Raise it when a field changes its name, its form or its meaning. */
   readonly version: number;
+  /** The oldest version that still opens, if there are several. */
+  readonly oldest?: number;
 }
 
 export const storedFormats = {
   /** The format of a seat's IndexedDB database, and of the browser storage items whose keys contain the seat's id. */
   seatDisk: { name: 'seat', version: 14 },
   /** A saved run. This version also covers runs within a workshop's file, and the `past` of a script. */
-  savedRun: { name: 'saved run', version: 4 },
+  savedRun: { name: 'saved run', version: 5, oldest: 3 },
   transcript: { name: 'transcript', version: 3 },
   /** A script in a URL. Raise the version also when the simulator plays the same script differently. */
   scriptLink: { name: 'link', version: 8 },
 } as const satisfies Record<string, StoredFormat>;
 
 /**
- * Returns a message for the user if the data has another version than `format`. It quotes no untrusted text.
+ * Returns a message for the user if the data has a version that `format` does not open. It quotes no untrusted text.
  * @param found the unvalidated version in the data. `undefined` counts as older: early formats had no version
- * @returns `null` if `found` is the current version or not a number. The format's schema then decides
+ * @returns `null` if `found` is a version that opens, or not a number. The format's schema then decides
  */
 export function formatVersionProblem(
-  { name, version }: StoredFormat,
+  { name, version, oldest = version }: StoredFormat,
   found: unknown,
 ): string | null {
-  if (found === undefined || (typeof found === 'number' && found < version)) {
+  if (found === undefined || (typeof found === 'number' && found < oldest)) {
     return `This ${name} is from an older version of Synod, so open it with that version or make a new one.`;
   }
   if (typeof found === 'number' && found > version) {

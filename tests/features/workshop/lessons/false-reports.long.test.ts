@@ -69,7 +69,7 @@ async function stepEndsOf(lesson: Lesson): Promise<readonly StepEnd[]> {
   const ends: StepEnd[] = [];
   const next = runner.next.bind(runner);
   runner.next = () => {
-    const { convictions, fork } = simulation.timeline.last;
+    const { convictions, fork } = simulation.timeline.last.cluster;
     if (runner.run.phase === 'watch') {
       ends.push({
         run: runner.run,

@@ -1,6 +1,5 @@
 /** Each part that the session and the screen join gets its call. Other stories look closely at each of these parts. */
 import { expect, test } from 'vitest';
-import { harmIn } from '#ui/cluster/headline/claims.ts';
 import { present } from '../../../setup/present.ts';
 import type { Person } from '../../person.ts';
 import {
@@ -37,6 +36,7 @@ import {
   screenWaitMsMax,
   waitFor,
 } from '../helpers/story.ts';
+import { harmIn } from '#runtime/cluster/verdicts.ts';
 
 test('a new epoch ends the old replicas, their cuts and their commands, and keeps a wrong clock', () =>
   inRoom(async (room, [ana, ben, cleo]) => {

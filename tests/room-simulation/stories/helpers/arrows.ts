@@ -1,7 +1,11 @@
 /** Checks the arrows of *Steps* against the whole messages in the recordings of a saved run. */
 import type { Effect, Json } from '#protocols/shared/contract/replica.ts';
 import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
-import { parseSavedRunLine, type SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
+import {
+  isRecordLine,
+  parseSavedRunLine,
+  type SavedRunLine,
+} from '#runtime/room/recording/saved-run-format.ts';
 import type { SpaceTimePoint, SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
 import { present } from '../../../setup/present.ts';
 
@@ -21,7 +25,11 @@ const contentOf = (message: unknown): string =>
 export function countArrowsAgainst(text: string, { chart }: SpaceTimeView) {
   const incarnations = new Map<string, Extract<SavedRunLine, { type: 'step' }>[]>();
   let key = '';
-  for (const line of text.trim().split('\n').map(parseSavedRunLine)) {
+  for (const line of text
+    .trim()
+    .split('\n')
+    .filter((one) => !isRecordLine(one))
+    .map(parseSavedRunLine)) {
     if (line.type === 'life') {
       key = `${line.member} ${line.incarnation}`;
       incarnations.set(key, []);

@@ -5,11 +5,11 @@ import type { Bytes } from '#runtime/mesh/framing.ts';
 import { replayJob, type ForeignCodeMode } from '#runtime/replay/jobs.ts';
 import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
 import type { ReplayReport } from '#runtime/replay/report.ts';
-import { buildSavedRun, type SavedRun } from '#runtime/room/recording/saved-run.ts';
+import type { SavedRun } from '#runtime/room/recording/saved-run.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
-import { sessionOf } from './screen.ts';
 import { screenWaitMsMax, waitFor } from './story.ts';
+import { savedRunOf } from '#ui/screens/saved-run/save-files.ts';
 
 /**
  * Node compresses and joins bytes in real time. Virtual time must stand still meanwhile, so that equal runs stay equal.
@@ -35,7 +35,7 @@ export async function saveRun(
 ): Promise<SavedRun> {
   const stopWaiting = waitForRealBytes(room);
   let hasAnswers = false;
-  const saving = buildSavedRun(sessionOf(saver), {
+  const saving = savedRunOf(saver.screen, {
     anonymous,
     signal: new AbortController().signal,
     onProgress({ step }) {

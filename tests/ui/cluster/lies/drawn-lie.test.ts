@@ -137,7 +137,7 @@ describe('a primary of PBFT that proposes two commands, in a simulated cluster',
     const slots = detail.slots.map((slot) => ({ ...slot, batch }));
     index.addSummary(present(liar), { ...summary, detail: { ...detail, slots } });
     index.addSummary(present(victim), summary);
-    expect(Object.values(index.about(last.convictions, null))).toMatchObject([
+    expect(Object.values(index.about(last.cluster.convictions, null))).toMatchObject([
       { text: expect.stringMatching(/^x = (soup|pizza)$/), receivers: [victim] },
     ]);
   });

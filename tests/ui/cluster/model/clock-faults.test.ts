@@ -29,7 +29,7 @@ test('[CK3] an arc takes as long as its timer really does', () => {
   const tracker = new SeatTracker();
   tracker.applyReport(reportOf(10), 0);
   setTimer(tracker, 1_000);
-  expect(tracker.timer).toEqual({ setAt: 1_000, ticks: 200 });
+  expect(tracker.state.timer).toEqual({ setAt: 1_000, ticks: 200 });
 });
 
 test.each(['before', 'after'])(
@@ -40,7 +40,7 @@ test.each(['before', 'after'])(
     tracker.applyReport(reportOf(0.5), 1_500);
     if (when === 'after') setTimer(tracker, 1_000);
     // A quarter has passed at 1,500.
-    expect(tracker.timer).toEqual({ setAt: 500, ticks: 4_000 });
+    expect(tracker.state.timer).toEqual({ setAt: 500, ticks: 4_000 });
   },
 );
 

@@ -203,7 +203,7 @@ describe('the picture of a seat', () => {
     const tracker = new SeatTracker();
     tracker.applySteps(traceBatchOf({ incarnation: 2 }), ['election'], 100);
     expect(tracker.applySteps(traceBatchOf(), ['election'], 200)).toBe(false);
-    expect(tracker.heardAt).toBe(100);
+    expect(tracker.state.heardAt).toBe(100);
   });
 
   test('remembers what a replica held after a silence, but not after a restart', () => {
@@ -213,45 +213,45 @@ describe('the picture of a seat', () => {
     };
     heard(1_000, 1);
     heard(2_000, 1);
-    expect(tracker.silence).toBeNull();
+    expect(tracker.state.silence).toBeNull();
     heard(12_000, 1);
-    expect(tracker.silence).toMatchObject({ from: 2_000, to: 12_000 });
+    expect(tracker.state.silence).toMatchObject({ from: 2_000, to: 12_000 });
     heard(30_000, 2);
-    expect(tracker.silence).toMatchObject({ from: 2_000, to: 12_000 });
+    expect(tracker.state.silence).toMatchObject({ from: 2_000, to: 12_000 });
   });
 
   test('a silence lasts until a batch arrives, also if the batch has waited for its link', () => {
     const tracker = new SeatTracker();
     tracker.applySteps(traceBatchOf({ at: 1_000 }), ['election'], 1_010);
     tracker.applySteps(traceBatchOf({ at: 4_000 }), ['election'], 4_800);
-    expect(tracker.silence).toMatchObject({ from: 1_000, to: 4_800 });
+    expect(tracker.state.silence).toMatchObject({ from: 1_000, to: 4_800 });
   });
 
   test('batches that are all equally late leave no silence', () => {
     const tracker = new SeatTracker();
     for (const at of [1_000, 2_000])
       tracker.applySteps(traceBatchOf({ at }), ['election'], at + 3_000);
-    expect(tracker.silence).toBeNull();
+    expect(tracker.state.silence).toBeNull();
   });
 
   test('counts missing events as gaps', () => {
     const tracker = new SeatTracker();
     const events = [1, 2, 6].map((number) => step(number, []));
     tracker.applySteps(traceBatchOf({ events }), ['election'], 100);
-    expect(tracker.gaps).toBe(3);
+    expect(tracker.state.gaps).toBe(3);
   });
 
   test('starts the arc when the timer was set', () => {
     const tracker = new SeatTracker();
     const set = step(1, [{ type: 'setTimer', timer: 'election', ticks: 500 }], { at: 900 });
     tracker.applySteps(traceBatchOf({ events: [set] }), ['election'], 1_000);
-    expect(tracker.timer).toEqual({ setAt: 900, ticks: 500 });
+    expect(tracker.state.timer).toEqual({ setAt: 900, ticks: 500 });
   });
 
   test('does not take declared faults for a sign of life', () => {
     const tracker = new SeatTracker();
     tracker.applyFaults([]);
-    expect(tracker.heardAt).toBeNull();
+    expect(tracker.state.heardAt).toBeNull();
   });
 });
 

@@ -13,18 +13,13 @@ import { titleText } from '#ui/cluster/headline/line.ts';
 import { seatSentence } from '#ui/cluster/stage/captions.ts';
 import { toWireTraceEvent, traceBatchSchema, type TraceBatch } from '#runtime/host/trace-wire.ts';
 import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
-import { Membership } from '#runtime/room/membership.ts';
 import { confirmationsNeededAmong } from '#runtime/room/corroboration.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
-import { LiveCluster } from '#ui/screens/room/live-cluster.ts';
 import { instanceRows } from '#ui/cluster/model/consensus-instances.ts';
 import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
-import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
-import { EventLog } from '#ui/cluster/model/events/event-log.ts';
-import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
@@ -38,6 +33,7 @@ import {
 } from './extreme-values.ts';
 import { sampleProtocols } from '../../../protocols/fixtures/protocol-rows.ts';
 import Explained from '../../base/kit/ExplainedStub.svelte';
+import { presenterFixture } from './presenter-fixture.ts';
 
 type Batch = TraceBatch<unknown>;
 const sliceMs = 250;
@@ -94,24 +90,14 @@ function watch({ setting, batches }: Honest, { confirmationsNeeded, liar }: Watc
     confirmationsNeeded: confirmationsNeeded ?? confirmationsNeededAmong(voters.length, setting),
   };
   let now = 0;
-  const eventLog = new EventLog(
-    () => now,
-    () => 0,
-  );
-  const cluster = new LiveCluster(
-    { setting, membership: new Membership(voters) },
-    {
-      self: testMemberId(99),
-      eventLogger: new EventLogger(eventLog, name, () => claimSource),
-      requestStatus: new LeaderRequestStatus(() => false, name),
-    },
-  );
+  const self = confirmationsNeeded === 1 ? null : testMemberId(99);
+  const { eventLog, presenter: cluster } = presenterFixture(setting, self, () => now, name);
   for (const slice of batches) {
     now += sliceMs;
     for (const [place, from] of voters.entries()) {
       const honest = slice[place] as Batch;
       const batch = place === liar?.place ? liar.says(honest) : honest;
-      if (batch) cluster.receive({ type: 'steps', from, batch }, now);
+      if (batch) cluster.add({ type: 'steps', from, batch });
     }
     cluster.advance(now);
   }
@@ -120,7 +106,7 @@ function watch({ setting, batches }: Honest, { confirmationsNeeded, liar }: Watc
       seatFixture(i, {
         id,
         name: name(id),
-        summary: cluster.tracker.seats.of(id).summary,
+        summary: cluster.state.seats[id]?.summary ?? null,
         ...claimSource,
       }),
     );
@@ -253,7 +239,7 @@ describe.each(protocolNames)('%s', (name) => {
 
       lied.cluster.remove(voters[place] as ReplicaId);
       expect(JSON.stringify([lied.seats(), lied.eventLog.lines])).not.toMatch(forged);
-      expect(lied.cluster.tracker.steps.chart.of(voters[place] as ReplicaId)).toEqual([]);
+      expect(lied.cluster.steps.chart.of(voters[place] as ReplicaId)).toEqual([]);
     },
   );
 });

@@ -11,17 +11,14 @@ import {
   withEpochEndReport,
   type EpochEndReport,
 } from '#runtime/room/epoch/base-state.ts';
-import { Membership } from '#runtime/room/membership.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
-import { LiveCluster } from '#ui/screens/room/live-cluster.ts';
 import { describeTrustedHistories } from '#ui/cluster/measure/room-measurements.ts';
-import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
-import { EventLog } from '#ui/cluster/model/events/event-log.ts';
-import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import { testMemberId, seatFixture, summaryFixture } from './fixtures.ts';
 import { traceBatchOf } from './trace-fixtures.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
+import { presenterFixture } from './presenter-fixture.ts';
+import { Membership } from '#runtime/room/membership.ts';
 
 const ana = testMemberId(0);
 const ben = testMemberId(1);
@@ -42,15 +39,9 @@ const epoch = { setting, membership: new Membership(voters) };
 /** A watcher's screen in a room of three seats under Raft. */
 class Screen {
   now = 1_000;
-  readonly eventLog = new EventLog(
-    () => this.now,
-    () => 0,
-  );
-  readonly cluster = new LiveCluster(epoch, {
-    self: watcher,
-    eventLogger: new EventLogger(this.eventLog, name, () => ({ confirmationsNeeded: 2 })),
-    requestStatus: new LeaderRequestStatus(() => false, name),
-  });
+  readonly #fixture = presenterFixture(setting, watcher, () => this.now, name);
+  readonly eventLog = this.#fixture.eventLog;
+  readonly cluster = this.#fixture.presenter;
   #steps = 0;
 
   get texts(): readonly string[] {
@@ -66,18 +57,15 @@ class Screen {
     const cause = { type: 'wake', elapsedTicks: 0 } as const;
     const event = { number, at: this.now, lamport: number, cause, effects, elided: 0 };
     const batch = traceBatchOf({ at: this.now, lamport: number, events: [event], ...over });
-    this.cluster.receive({ type: 'steps', from, batch }, this.now);
+    this.cluster.add({ type: 'steps', from, batch });
     this.cluster.advance(this.now);
   }
 
   hearStore(from: ReplicaId, value: string): string | undefined {
     this.receive(from, []);
-    this.cluster.receive(
-      { type: 'store', from, entries: [['x', value]], writers: [], total: 1 },
-      this.now,
-    );
+    this.cluster.add({ type: 'store', from, entries: [['x', value]], writers: [], total: 1 });
     this.cluster.advance(this.now);
-    return this.cluster.tracker.store?.entries[0]?.[1];
+    return this.cluster.state.store?.entries[0]?.[1];
   }
 }
 
@@ -143,8 +131,8 @@ test('[T4] one seat cannot replace the store on which the others agree', () => {
     screen.hearStore(ben, 'new'),
   ];
   expect(shown).toEqual(['old', 'old', 'old', 'old', 'new', 'new']);
-  screen.cluster.remove(ben);
-  expect(screen.cluster.tracker.store).toMatchObject({ from: ana, entries: [['x', 'new']] });
+  screen.cluster.add({ type: 'removed', members: [ben] });
+  expect(screen.cluster.state.store).toMatchObject({ from: ana, entries: [['x', 'new']] });
 });
 
 test('[T4] a seat that claims to know the far future makes no other seat late', () => {
@@ -164,7 +152,7 @@ test('[T4] a flood of notes of one seat displaces no line and no point of anothe
     screen.receive(eve, [stands(i)]);
   }
   expect(screen.texts[0]).toBe('Ana stands for election in term 2');
-  const { chart } = screen.cluster.tracker.steps;
+  const { chart } = screen.cluster.steps;
   expect(chart.of(ana)).toHaveLength(1);
   expect(chart.of(eve).length).toBeLessThanOrEqual(8_000);
 });

@@ -42,7 +42,7 @@ test.each([
       .flatMap(({ arrived }) => arrived)
       .filter(({ from, to }) => from === 2 && to === 1);
     expect(JSON.stringify(stageAt)).toContain('"type":"PRE-PREPARE"');
-    expect(last.convictions).toMatchObject([{ kind: 'E1', accused: last.replicas[0]?.id }]);
+    expect(last.cluster.convictions).toMatchObject([{ kind: 'E1', accused: last.replicas[0]?.id }]);
     expect(last.commands).toHaveLength(2);
     expect(last.waiting).toEqual([]);
   },
@@ -79,7 +79,10 @@ test('[PB1] without a second command in time, one half is told no command', asyn
 
 test('after a reload, a screen still knows the values that evidence names', async () => {
   const timeline = await playEquivocation('pbft', 4, 0);
-  const { convictions, reports } = timeline.last;
+  const {
+    cluster: { convictions },
+    reports,
+  } = timeline.last;
   const before = new ProposalIndex('pbft');
   const after = new ProposalIndex('pbft');
   before.persistIn(browserPagePlatform.tabStorage, 'reports');
@@ -93,12 +96,16 @@ test('after a reload, a screen still knows the values that evidence names', asyn
 
 test('a verdict claims nothing that was not reported, and keeps what was', async () => {
   const timeline = await playEquivocation('pbft', 4, 0);
-  const { convictions, reports, replicas } = timeline.last;
+  const {
+    cluster: { convictions },
+    reports,
+    replicas,
+  } = timeline.last;
   const unknown = { value: null, to: [] };
   expect(
     convictions.map((one) => convictionViewOf(one, viewContextOf(timeline), {})),
   ).toMatchObject([{ story: '', statements: [unknown, unknown] }]);
-  const { proposals } = timeline.observer.tracker;
+  const { proposals } = timeline.observer.presenter;
   const slots = Array.from({ length: recentProposalsMax }, (_, n) => ({
     n,
     view: 9,

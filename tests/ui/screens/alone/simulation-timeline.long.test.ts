@@ -179,7 +179,7 @@ describe('by hand', () => {
 
   test('a pre-vote begins no term in the diagram', async () => {
     const timeline = await frozenElection();
-    const eras = () => timeline.observer.tracker.steps.chart.points.map(({ era }) => era);
+    const eras = () => timeline.observer.presenter.steps.chart.points.map(({ era }) => era);
     applyActions(timeline, { type: 'deliver', ...toSecond });
     expect(eras()).not.toContain(1);
     applyActions(timeline, { type: 'deliverAll' });

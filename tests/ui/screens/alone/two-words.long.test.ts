@@ -41,7 +41,7 @@ describe.each(sampleProtocols(protocols))('%s', (protocol) => {
         return;
       }
       expect([['tea'], ['jam']]).toContainEqual([...new Set(lunches)]);
-      const accused = new Set(last.convictions.map((one) => one.accused));
+      const accused = new Set(last.cluster.convictions.map((one) => one.accused));
       expect([...accused]).toEqual([last.replicas[machine]?.id]);
       // No simulated client has written the word, but the read is linearizable.
       expect(simulation.monitor.violation ?? wrongAnswerIn(simulation)).toBeNull();

@@ -1,6 +1,8 @@
 /** How many liars a cluster tolerates, and whether it has more. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import type { ScreenSession } from '../joined-room.ts';
+import type { Genesis } from '../epoch/genesis.ts';
+import type { Membership } from '../membership.ts';
 import type { FaultDeclaration } from '../messages.ts';
 
 /** The number of liars that a cluster of this size tolerates: the matching replies that a client needs, minus 1. */
@@ -16,12 +18,16 @@ export function liarsTolerated(
   return repliesNeeded(voters, instances ? switches : []) - 1;
 }
 
+interface DeclaredEpoch {
+  readonly genesis: Genesis;
+  readonly membership: Membership;
+  readonly declarationOf: (id: MemberId) => FaultDeclaration;
+}
+
 /** Whether the epoch has a planted bug, students' files, or more declared faults than it tolerates. */
-export function isEpochUnsafe({ run, forensics }: ScreenSession): boolean {
-  if (!run) return false;
-  const { genesis, membership } = run;
+export function isEpochUnsafe({ genesis, membership, declarationOf }: DeclaredEpoch): boolean {
   const { voters } = membership;
-  const faulty = voters.filter((id) => isDeclaredFaulty(forensics.declarationOf(id)));
+  const faulty = voters.filter((id) => isDeclaredFaulty(declarationOf(id)));
   const mayBeWrong = genesis.bug !== null || !isBuiltIn(genesis.protocol);
   return mayBeWrong || faulty.length > liarsTolerated(genesis, voters.length);
 }

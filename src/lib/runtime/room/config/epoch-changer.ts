@@ -174,7 +174,11 @@ export class EpochChanger {
    */
   get #startsFirst(): boolean {
     const session = this.#session;
-    return !isEpochUnsafe(session) || firstFacilitatorOf(session) === session.id;
+    const { run, forensics } = session;
+    const declarationOf = forensics.declarationOf.bind(forensics);
+    const isUnsafe =
+      run && isEpochUnsafe({ genesis: run.genesis, membership: run.membership, declarationOf });
+    return !isUnsafe || firstFacilitatorOf(session) === session.id;
   }
 
   /** Drives an epoch change: asks the running cluster to stop, or starts the next epoch once it has stopped. */

@@ -15,9 +15,10 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { Genesis } from '../epoch/genesis.ts';
 import type { IncarnationHeader, SavedRunLine } from './saved-run-format.ts';
+import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 
 /** Stands for a text that was left out. */
-const leftOut = '?';
+export const leftOut = '?';
 
 /** The fields and types of events and effects (`protocols/shared/contract/replica.ts`), as far as screens show them. */
 const hostFields =
@@ -49,16 +50,16 @@ interface Vocabulary {
 export class Anonymizer {
   /** The key for scrambling ids and digests. It is never stored, so nobody can test a guess against the file. */
   readonly #secret = randomBytes(32);
-  readonly #nameOf: (member: MemberId) => string;
+  /** Returns the pseudonym that replaces a member's name. */
+  readonly nameOf: (member: MemberId) => string;
   readonly #vocabularies = new Map<RoomProtocolName, Vocabulary>();
   /** The vocabulary of the current incarnation's protocol. */
   #vocabulary: Vocabulary = { fields: new Map(), lies: [], bugs: [] };
   /** A cache of scrambled values, because the same ids and digests occur in many steps. */
   readonly #recent = new Map<string, string>();
 
-  /** @param nameOf returns the pseudonym that replaces a member's name */
   constructor(nameOf: (member: MemberId) => string) {
-    this.#nameOf = nameOf;
+    this.nameOf = nameOf;
   }
 
   idOf(member: MemberId): MemberId {
@@ -75,11 +76,8 @@ export class Anonymizer {
         const effects = line.effects.filter((effect) => typeof effect !== 'number');
         return { ...line, event: this.#typed(line.event), effects: effects.map(this.#typed) };
       }
-      case 'lies': {
-        const { lies } = this.#vocabulary;
-        const known = line.behaviours.filter(({ what }) => lies.includes(what));
-        return { ...line, behaviours: known.map(({ words: _words, ...behaviour }) => behaviour) };
-      }
+      case 'lies':
+        return { ...line, behaviours: this.lies(line.behaviours) };
       case 'device':
       case 'end':
         return line;
@@ -89,16 +87,32 @@ export class Anonymizer {
     }
   }
 
-  async #head({ member, incarnation, genesis }: IncarnationHeader): Promise<IncarnationHeader> {
+  /** Learns the words of an epoch's protocol, and returns the anonymous form of its genesis. */
+  async begin(genesis: Genesis): Promise<Genesis> {
     const { protocol } = genesis;
     this.#vocabulary = this.#vocabularies.get(protocol) ?? (await vocabularyOf(protocol));
     this.#vocabularies.set(protocol, this.#vocabulary);
+    return this.#genesis(genesis);
+  }
+
+  /** Those of `behaviours` that the protocol declares, without their words. */
+  lies(behaviours: readonly Behaviour[]): Behaviour[] {
+    const known = behaviours.filter(({ what }) => this.#vocabulary.lies.includes(what));
+    return known.map(({ words: _words, ...behaviour }) => behaviour);
+  }
+
+  /** Scrambles an id or a digest, or several that slashes join. */
+  scramble(text: string): string {
+    return text.replace(/[^/]+/g, (part) => this.#scrambled(part));
+  }
+
+  async #head({ member, incarnation, genesis }: IncarnationHeader): Promise<IncarnationHeader> {
     return {
       type: 'life',
       member: this.idOf(member),
-      name: this.#nameOf(member),
+      name: this.nameOf(member),
       incarnation,
-      genesis: this.#genesis(genesis),
+      genesis: await this.begin(genesis),
       base: null,
       code: '',
     };
@@ -110,7 +124,7 @@ export class Anonymizer {
     const roster = genesis.roster.map(({ id, publicKey, shareKey }) => ({
       id: this.idOf(id),
       publicKey: zeroed(publicKey),
-      name: this.#nameOf(id),
+      name: this.nameOf(id),
       ...(shareKey && { shareKey: zeroed(shareKey) }),
     }));
     return {
@@ -145,11 +159,7 @@ export class Anonymizer {
     const { fields } = this.#vocabulary;
     if (typeof value === 'string') {
       if (fields.get(field)?.has(value)) return value;
-      if (written.has(field) || !digits.test(value)) return leftOut;
-      return value
-        .split('/')
-        .map((part) => this.#scrambled(part))
-        .join('/');
+      return written.has(field) || !digits.test(value) ? leftOut : this.scramble(value);
     }
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map((part: unknown) => this.#anonymize(part, field));

@@ -28,9 +28,9 @@ export interface SanitizedRecording {
   readonly packed: readonly Bytes[];
   /**
    * Why sanitizing ended. `invalid`: a line was malformed, not the sender's own, or over its budget. `late`: the time
-   * for saving the run ran out.
+   * for saving the run ran out. `hidden`: all was read, but some incarnations are left out.
    */
-  readonly end: 'whole' | 'invalid' | 'late';
+  readonly end: 'whole' | 'invalid' | 'late' | 'hidden';
 }
 
 export interface RecordingSanitizerOptions {
@@ -38,6 +38,8 @@ export interface RecordingSanitizerOptions {
   readonly current: () => Genesis | null;
   /** Anonymizes each line; `null` if the saved file keeps names and values. */
   readonly anonymizer: Anonymizer | null;
+  /** Whether a line has something that the facilitator has hidden. Its whole incarnation is then left out. */
+  readonly hides: (line: SavedRunLine) => boolean;
   readonly signal: AbortSignal;
 }
 
@@ -61,7 +63,7 @@ export class RecordingSanitizer {
 
   /** Validates and re-encodes the recording that `sender` sent. Rejects only if the signal is aborted. */
   async file(sender: RecordingSender, answer: Bytes): Promise<SanitizedRecording> {
-    const { anonymizer, signal } = this.#options;
+    const { anonymizer, hides, signal } = this.#options;
     const pause = createEventLoopYielder(signal);
     const writer = new Writer();
     this.#spent.resume();
@@ -69,6 +71,7 @@ export class RecordingSanitizer {
     let end: SanitizedRecording['end'] = 'whole';
     try {
       let incarnations = 0;
+      let isHidden = false;
       for (const text of textsIn(answer)) {
         const spentMs = this.#spent.read();
         if (spentMs > inputBudgets.saving.checkingMsMax) {
@@ -85,6 +88,16 @@ export class RecordingSanitizer {
         if (incarnations === 0) throw new Error('a line has no head');
         if (incarnations > inputBudgets.recording.incarnationsMax)
           throw new Error('too many incarnations');
+        if (line.type === 'life') {
+          await writer.begin();
+          isHidden = false;
+        }
+        isHidden ||= !anonymizer && hides(line);
+        if (isHidden) {
+          writer.dropIncarnation();
+          end = 'hidden';
+          continue;
+        }
         const output = anonymizer ? await anonymizer.line(line) : line;
         if (output) await writer.add(output);
       }
@@ -131,12 +144,24 @@ class Writer {
   #lines = 0;
   #characters = 0;
   #bytes = 0;
+  /** The index in `packed` at which the present incarnation begins. */
+  #start = 0;
+
+  async begin(): Promise<void> {
+    await this.flush();
+    this.#start = this.packed.length;
+  }
+
+  dropIncarnation(): void {
+    this.#text = '';
+    this.packed.length = this.#start;
+  }
 
   async add(line: SavedRunLine): Promise<void> {
     const text = toJsonLine(line);
     // Check the length again, because serializing can make a line longer: 1e20 becomes 21 digits.
     if (text.length > inputBudgets.json.charactersMax) throw new Error('a line is too long');
-    if (line.type === 'life' || this.#text.length >= pieceCharacters) await this.flush();
+    if (this.#text.length >= pieceCharacters) await this.flush();
     this.#text += text;
     this.#lines++;
   }

@@ -1,6 +1,6 @@
 /**
- * The format of a saved run: text, compressed with gzip, with one JSON value per line. It begins with the run. Each
- * incarnation of a replica follows with its header, what its worker recorded (`tab/replica/recorder.ts`), and its end.
+ * The format of a saved run: text, compressed with gzip, with one JSON value per line. It begins with the run and
+ * its record (`cluster/record-format.ts`). Each incarnation of a replica follows with its header, what its worker recorded (`tab/replica/recorder.ts`), and its end.
  */
 import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
@@ -31,6 +31,7 @@ const whyMissing = {
   silent: 'is missing: the tab did not answer',
   unrecorded: 'is missing: the tab had no recording',
   unasked: 'is missing: only a facilitator can save it',
+  hidden: 'is left out, in whole or in part: it has a name or a value that is hidden',
   late: 'is incomplete: it took too long',
   invalid:
     'is missing or incomplete: the tab sent lines that are invalid, too large or not its own',
@@ -48,15 +49,23 @@ export const describeMissingRecording = ({
 }: v.InferOutput<typeof missingSchema>): string => `The recording of ${name} ${whyMissing[why]}.`;
 
 /** A list whose length is checked before its items are. */
-const listOf = <T>(item: v.GenericSchema<unknown, T>, lengthMax: number) =>
+export const listOf = <T>(item: v.GenericSchema<unknown, T>, lengthMax: number) =>
   v.pipe(
     v.custom<unknown[]>((value) => Array.isArray(value) && value.length <= lengthMax),
     v.array(item),
   );
 
-const runSchema = v.strictObject({
+/** What a record lacks, besides its gaps. */
+const whatOmitted = {
+  beginning: 'The run’s beginning is missing: the tab came later, or had no more space.',
+  proofs: 'Proofs are left out, because they contain or sign names or values that are left out.',
+} as const;
+
+const { oldest, version } = storedFormats.savedRun;
+
+const runSchema = v.object({
   type: v.literal('run'),
-  version: v.literal(storedFormats.savedRun.version),
+  version: v.pipe(integerSchema, v.minValue(oldest), v.maxValue(version)),
   /** The room's code; empty if the file is anonymous. */
   room: roomCodeFieldSchema,
   /** Milliseconds since 1970 on the machine that saved the run. */
@@ -68,8 +77,43 @@ const runSchema = v.strictObject({
    * were truncated.
    */
   missing: listOf(missingSchema, inputBudgets.run.membersMax),
+  /** The names that screens showed when the run was saved. */
+  names: v.optional(
+    listOf(
+      v.pipe(v.strictTuple([replicaIdSchema, nameSchema]), v.readonly()),
+      inputBudgets.record.membersMax,
+    ),
+    [],
+  ),
+  /** The compressed size of the record; 0 if the file has none. */
+  recordBytes: v.optional(integerSchema, 0),
+  /** The periods that the record lacks, such as a reload: from and to, in ms since 1970. */
+  gaps: v.optional(
+    listOf(v.strictTuple([v.number(), v.number()]), inputBudgets.record.piecesMax),
+    [],
+  ),
+  omitted: v.optional(
+    listOf(v.picklist(Object.keys(whatOmitted) as (keyof typeof whatOmitted)[]), 16),
+    [],
+  ),
 });
 export type SavedRunHeader = v.InferOutput<typeof runSchema>;
+
+/** Whether the file has a record. Files of formats 3 and 4 have only the recordings of the replicas. */
+export const hasRecord = (header: SavedRunHeader): boolean => header.recordBytes > 0;
+
+/** One sentence for each thing that the record lacks. */
+export function describeRecordGaps({
+  omitted,
+  gaps,
+}: Pick<SavedRunHeader, 'omitted' | 'gaps'>): string[] {
+  const seconds = Math.ceil(
+    gaps.reduce((sum, [from, to]) => sum + Math.max(0, to - from), 0) / 1_000,
+  );
+  const places = gaps.length === 1 ? 'a gap' : `${gaps.length} gaps`;
+  const ofGaps = `The record has ${places} of ${seconds} s in all, while its tab was closed or could not write.`;
+  return [...omitted.map((what) => whatOmitted[what]), ...(gaps.length > 0 ? [ofGaps] : [])];
+}
 
 /** The header of one incarnation, which lasts from a replica's start to its crash or the end of its epoch. */
 const incarnationSchema = v.strictObject({
@@ -152,10 +196,13 @@ export function parseSavedRunLine(text: string): SavedRunLine {
   const value = parseBoundedJson(text);
   const line = v.safeParse(lineSchema, value, { abortEarly: true });
   if (line.success) return line.output;
-  const { type, version } = Object(value) as Readonly<Record<string, unknown>>;
-  const problem = type === 'run' ? formatVersionProblem(storedFormats.savedRun, version) : null;
+  const { type, version: found } = Object(value) as Readonly<Record<string, unknown>>;
+  const problem = type === 'run' ? formatVersionProblem(storedFormats.savedRun, found) : null;
   throw problem ? new FormatVersionError(problem) : new Error('a line has the wrong form');
 }
 
 /** Whether a line that Synod wrote is the header of an incarnation. It needs no parsing. */
 export const isIncarnationHeader = (text: string): boolean => text.startsWith('{"type":"life"');
+
+/** Whether a line that Synod wrote belongs to the record. */
+export const isRecordLine = (text: string): boolean => text.startsWith('{"type":"event"');

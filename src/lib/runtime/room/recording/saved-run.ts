@@ -1,18 +1,22 @@
-/** *Save this run*: collects recordings into one file (saved-run-format.ts). Only a facilitator gets those of other tabs. */
+/**
+ * *Save this run*: writes this tab's record and the replicas' recordings into one file (saved-run-format.ts). Only a
+ * facilitator gets the recordings of other tabs.
+ */
+import { strToU8 } from 'fflate';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ScreenSession } from '../joined-room.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { Anonymizer } from './anonymizer.ts';
 import { RecordingSanitizer, type SanitizedRecording } from './recording-sanitizer.ts';
-import type { SavedRunHeader } from './saved-run-format.ts';
+import { describeRecordGaps, type SavedRunHeader, type SavedRunLine } from './saved-run-format.ts';
 import type { ReceivedRecordings } from './recording-exchange.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
-import { gzip, concatChunks, encodeJsonLine } from './gzip-lines.ts';
+import { gzip, concatChunks, encodeJsonLine, toJsonLine } from './gzip-lines.ts';
 
 export interface SaveRunProgress {
-  readonly step: 'asking' | 'checking';
-  /** How many of the `all` tabs are done. */
+  readonly step: 'asking' | 'writing' | 'checking';
+  /** How many of the `all` tabs are done; while the record is written, its share of 1. */
   readonly done: number;
   readonly all: number;
 }
@@ -23,18 +27,34 @@ export interface SaveRunOptions {
   readonly onProgress: (progress: SaveRunProgress) => void;
   /** Cancels the saving, which then rejects. */
   readonly signal: AbortSignal;
+  /** Ends the wait for other tabs. The file then has what has arrived. */
+  readonly hurry?: AbortSignal;
+}
+
+/** The record of the tab that saves. Its other members are complete once `lines` has ended. */
+export interface ExportedRecord {
+  lines(anonymizer: Anonymizer | null): AsyncIterable<{ lines: readonly object[]; share: number }>;
+  readonly gaps: SavedRunHeader['gaps'];
+  readonly omitted: ReadonlySet<SavedRunHeader['omitted'][number]>;
+  /** The members whose names a player needs. */
+  readonly members: ReadonlySet<MemberId>;
+  /** Whether a line of a recording has something that the facilitator has hidden. */
+  hides(line: SavedRunLine): boolean;
 }
 
 export interface SavedRun {
   readonly file: Bytes;
   /** The members whose recordings are missing or incomplete, with real names even if the file is anonymous. */
   readonly missing: SavedRunHeader['missing'];
+  /** One sentence for each thing that the record lacks. */
+  readonly gaps: readonly string[];
 }
 
 type Why = SavedRunHeader['missing'][number]['why'];
 
 export async function buildSavedRun(
   session: ScreenSession,
+  record: ExportedRecord,
   options: SaveRunOptions,
 ): Promise<SavedRun> {
   const { onProgress, signal } = options;
@@ -46,9 +66,11 @@ export async function buildSavedRun(
   const anonymizer = options.anonymous ? new Anonymizer(numbered) : null;
 
   const answers = await answersTo(session, options);
+  const events = await packRecord(record, anonymizer, options);
   const sanitizer = new RecordingSanitizer({
     current: () => session.run?.genesis ?? null,
     anonymizer,
+    hides: (line) => record.hides(line),
     signal,
   });
   const chunks: Bytes[] = [];
@@ -79,10 +101,31 @@ export async function buildSavedRun(
         ? { member: anonymizer.idOf(member), name: numbered(member), why }
         : { member, name, why },
     ),
+    names: [...record.members].flatMap((id) => {
+      const name = anonymizer ? numbered(id) : session.moderation.names.get(id);
+      return name ? [[anonymizer?.idOf(id) ?? id, name] as const] : [];
+    }),
+    recordBytes: events.reduce((sum, { length }) => sum + length, 0),
+    gaps: record.gaps,
+    omitted: [...record.omitted],
   };
-  const file = await concatChunks([await gzip([encodeJsonLine(head)]), ...chunks]);
+  const file = await concatChunks([await gzip([encodeJsonLine(head)]), ...events, ...chunks]);
   signal.throwIfAborted();
-  return { file, missing };
+  return { file, missing, gaps: describeRecordGaps(head) };
+}
+
+async function packRecord(
+  record: ExportedRecord,
+  anonymizer: Anonymizer | null,
+  { onProgress, signal }: SaveRunOptions,
+): Promise<Bytes[]> {
+  const packed: Bytes[] = [];
+  for await (const { lines, share } of record.lines(anonymizer)) {
+    onProgress({ step: 'writing', done: share, all: 1 });
+    if (lines.length > 0) packed.push(await gzip([strToU8(lines.map(toJsonLine).join(''))]));
+    signal.throwIfAborted();
+  }
+  return packed;
 }
 
 /**
@@ -91,18 +134,20 @@ export async function buildSavedRun(
  */
 async function answersTo(
   { recordings, members, id: self, trustedFacilitators }: ScreenSession,
-  { onProgress, signal }: SaveRunOptions,
+  { onProgress, signal, hurry }: SaveRunOptions,
 ): Promise<readonly (readonly [MemberId, ReceivedRecordings])[]> {
   const others = trustedFacilitators.includes(self)
     ? members.present().filter(({ id }) => id !== self)
     : [];
+  const waiting = new AbortController();
+  for (const one of [signal, hurry]) one?.addEventListener('abort', () => waiting.abort());
   let done = 0;
   let bytes = 0;
   const reportProgress = (): void =>
     onProgress({ step: 'asking', done: ++done, all: others.length + 1 });
   const hasSpaceFor = (more: number): boolean => (bytes += more) <= inputBudgets.run.bytesMax;
   const asked = others.map(async ({ id }) => {
-    const answer = await recordings.of(id, { signal, hasSpaceFor });
+    const answer = await recordings.of(id, { signal: waiting.signal, hasSpaceFor });
     if (!signal.aborted) reportProgress();
     return [id, answer] as const;
   });

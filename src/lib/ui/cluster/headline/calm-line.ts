@@ -1,6 +1,6 @@
 /** The headline of a cluster without faults. */
 import { botsOnlyInputHint } from '#ui/cluster/model/consensus-instances.ts';
-import { followersOf, hasTooManyLiars, leadershipOf } from './claims.ts';
+import { followersOf, leadershipOf } from './claims.ts';
 import { quorumWhy } from './fault-lines.ts';
 import { disagreementsIn } from '#runtime/room/accountability/harm.ts';
 import type { HeadlineLine } from './line.ts';
@@ -14,6 +14,7 @@ import {
   sentences,
 } from './phrases.ts';
 import type { Situation } from './situation.ts';
+import { hasTooManyLiars } from '#runtime/cluster/verdicts.ts';
 
 const numberWords = ['three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 

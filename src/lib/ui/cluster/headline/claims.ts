@@ -4,12 +4,11 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { type AnyOutline, protocolNamed } from '#protocols/registry.ts';
-import { findHarm, type Harm } from '#runtime/room/accountability/harm.ts';
-import { liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import { isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { mayTakePart, type Reach } from './reach.ts';
+import { hasTooManyLiars } from '#runtime/cluster/verdicts.ts';
 
 export type ClusterPicture = Pick<StagePicture, 'header' | 'seats'>;
 
@@ -17,11 +16,6 @@ export type ClusterPicture = Pick<StagePicture, 'header' | 'seats'>;
 interface ClaimBasis {
   readonly header: Pick<ClusterPicture['header'], 'protocol' | 'switches' | 'quorum'>;
   readonly seats: readonly SeatView[];
-}
-
-/** The parts that decide how many liars a cluster has, and how many it tolerates. */
-interface LiarBasis extends Pick<ClaimBasis, 'seats'> {
-  readonly header: Omit<ClaimBasis['header'], 'quorum'>;
 }
 
 /**
@@ -45,15 +39,6 @@ export function leadershipOf({ terms, instances }: AnyOutline): 'stable' | 'rota
   return terms.staleLeaderText ? 'stable' : 'rotating';
 }
 
-export const liarsToleratedIn = ({ header, seats }: LiarBasis): number =>
-  liarsTolerated(header, seats.filter(isVotingSeat).length);
-
-/** Whether the replica lies, is convicted, or has lost writes that it had persisted. */
-export const isUntrusted = ({ liar, hasLostWrites }: SeatView): boolean =>
-  liar !== null || hasLostWrites;
-
-export const wasEverUntrusted = (seat: SeatView): boolean => seat.hasLied || isUntrusted(seat);
-
 /**
  * Whether a quorum cannot rely on this replica because of a lie. A former liar counts again, except where no change of
  * leader retries the slot that its lie may have spoilt (K26).
@@ -64,13 +49,6 @@ export const countsAsLiar = ({ liar, hasLied }: SeatView, protocol: AnyOutline):
 /** Whether the replica's clock runs too fast or too slowly, or its disk is slow. Its answers may then miss every timeout. */
 const hasWrongSpeed = ({ clock, disk }: SeatView): boolean =>
   clock.rate !== 1 || disk?.type === 'slow';
-
-/** Whether more replicas have lied in this epoch than the protocol tolerates. It then promises nothing any more. */
-export const hasTooManyLiars = (picture: LiarBasis): boolean =>
-  picture.seats.filter(wasEverUntrusted).length > liarsToleratedIn(picture);
-
-export const harmIn = (picture: ClusterPicture): Harm | null =>
-  findHarm(picture, { hasTooManyLiars: hasTooManyLiars(picture) });
 
 /** Whether `seat` is a voter that follows `leader` in its term, or is `leader` itself. */
 export function follows(seat: SeatView, leader: SeatView): boolean {

@@ -7,7 +7,7 @@ import { isCorroborated } from '#runtime/room/corroboration.ts';
 import { describeClusterChange, describeFreeze } from '#ui/cluster/status/status-text.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import { calmLine } from './calm-line.ts';
-import { type ClusterClaims, type ClusterPicture, hasTooManyLiars } from './claims.ts';
+import { type ClusterClaims, type ClusterPicture } from './claims.ts';
 import {
   absenceLine,
   behindLine,
@@ -47,6 +47,7 @@ import {
   situationOf,
 } from './situation.ts';
 import { whys } from './whys.ts';
+import { hasTooManyLiars } from '#runtime/cluster/verdicts.ts';
 
 export interface Headline extends HeadlineLine {
   readonly offer: HeadlineOffer | null;

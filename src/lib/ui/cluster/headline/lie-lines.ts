@@ -10,7 +10,6 @@ import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';
 import { lastWriteOf } from '#ui/cluster/model/faces.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
-import { hasTooManyLiars, liarsToleratedIn } from './claims.ts';
 import type { Harm } from '#runtime/room/accountability/harm.ts';
 import { disputedCopiesOf } from './dispute.ts';
 import type { HeadlineLine, HeadlineTopic } from './line.ts';
@@ -29,6 +28,7 @@ import {
 } from './phrases.ts';
 import { leftAloneOf, newsMs, pictureBefore, type Situation } from './situation.ts';
 import { whys } from './whys.ts';
+import { liarsToleratedIn, hasTooManyLiars } from '#runtime/cluster/verdicts.ts';
 
 /** Whether a liar has broken safety in a protocol without signatures, so that PBFT would have done better. */
 export function isHarmedByLiar({ harm, protocol, room, picture }: Situation): boolean {

@@ -5,9 +5,10 @@ import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { spareFaultVerb } from '#ui/cluster/lies/fault-budget.ts';
 import { instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
 import { isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
-import { countsAsLiar, isUntrusted, leadershipOf } from './claims.ts';
+import { countsAsLiar, leadershipOf } from './claims.ts';
 import type { Absence } from './reach.ts';
 import type { Situation } from './situation.ts';
+import { isUntrusted } from '#runtime/cluster/verdicts.ts';
 
 /** A verb phrase in its singular and plural forms: `['leads', 'lead']`. The subject "you" takes the plural. */
 type Predicate = readonly [singular: string, plural: string];

@@ -11,15 +11,9 @@ import {
   type StageHistory,
   type StagePicture,
 } from '#ui/cluster/time/stage-history.ts';
-import {
-  type ClusterClaims,
-  claimsOf,
-  follows,
-  harmIn,
-  leadershipOf,
-  wasEverUntrusted,
-} from './claims.ts';
+import { type ClusterClaims, claimsOf, follows, leadershipOf } from './claims.ts';
 import { type Reach, reachOf } from './reach.ts';
+import { wasEverUntrusted, harmIn } from '#runtime/cluster/verdicts.ts';
 
 export type HeadlinePicture = Pick<
   StagePicture,

@@ -2,20 +2,16 @@
  * Lies on the screen: which replicas keep to the protocol, the evidence against the others, forks, and the lies of this
  * tab's replica. Declared lies and proved lies are kept apart. lie-and-bug-menus.ts has the menu of lies and of planted bugs.
  */
-import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
 import { descriptionText } from '#runtime/tab/message-description.ts';
 import type { LieReportMessage, NumberedLie, OwnLieReport } from '#runtime/tab/worker-messages.ts';
-import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
 import type { FaultDeclaration } from '#runtime/room/messages.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
 import {
-  convictionViewOf,
   forkViewOf,
-  type EvidenceContext,
   type ConvictionView,
   type ForkView,
   describeFaultDeclaration,
@@ -27,6 +23,9 @@ import { isLeading, isVotingNow, isVotingSeat, type SeatView } from '#runtime/cl
 import { type LieDescription, lieInPresentTense, liePressText, lieWaitText } from './lie-text.ts';
 import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
 import { toldLiesOf, unreachedFrom } from './told-lies.ts';
+import { seatIn, type ClusterState } from '#runtime/cluster/cluster-model.ts';
+import type { Viewer } from '#runtime/cluster/seat-views.ts';
+import { convictionViewsOf } from '#ui/cluster/model/stage-picture.ts';
 
 /** How many replicas may lie, how many may be away, and which have declared a fault. */
 export interface FaultBudgetView {
@@ -119,14 +118,8 @@ export interface ForensicsView {
 }
 
 /** The declared faults and the evidence of one epoch. */
-export interface ForensicsInput extends EvidenceContext {
-  /** The present voters. */
-  readonly voters: readonly MemberId[];
-  readonly declarationOf: (id: MemberId) => FaultDeclaration;
-  readonly convictions: readonly Evidence[];
-  /** Returns the replicas that received all signed statements of the given evidence. */
-  readonly holdersOf: (conviction: Evidence) => readonly MemberId[];
-  readonly fork: ProvedFork | null;
+export interface ForensicsInput extends Viewer {
+  readonly cluster: ClusterState;
   readonly reports: ProposalReports;
   /** The lies that this tab's replica told, oldest first; `null` for an observer. */
   readonly lies: readonly NumberedLie[] | null;
@@ -143,23 +136,24 @@ export interface ForensicsInput extends EvidenceContext {
 }
 
 export function forensicsOf(input: ForensicsInput): ForensicsView {
+  const { cluster, reports, self, name } = input;
+  const { genesis, fork } = cluster;
   return {
     budget: budgetOf(input),
-    convictions: input.convictions.map((evidence) =>
-      convictionViewOf(evidence, input, input.reports, input.holdersOf(evidence)),
-    ),
-    fork: input.fork && forkViewOf(input.fork, input, input.reports),
+    convictions: convictionViewsOf(cluster, { self, name }, reports),
+    fork: fork && forkViewOf(fork, { genesis, self, name }, reports),
     liar: liarOf(input),
-    exports: protocolNamed(input.genesis.protocol).accountability !== null,
+    exports: protocolNamed(genesis.protocol).accountability !== null,
   };
 }
 
-function budgetOf(input: ForensicsInput): FaultBudgetView {
-  const { genesis, voters, name, declarationOf } = input;
+function budgetOf({ cluster, name }: ForensicsInput): FaultBudgetView {
+  const { genesis } = cluster;
+  const { voters } = cluster.membership;
   const f = liarsTolerated(genesis, voters.length);
   const { quorum } = protocolNamed(genesis.protocol);
   const declared = voters.flatMap((id) => {
-    const declaration = declarationOf(id);
+    const { declaration } = seatIn(cluster, id);
     const what = describeFaultDeclaration(
       f > 0 ? declaration : { ...declaration, lostDisk: false },
     );
@@ -170,7 +164,9 @@ function budgetOf(input: ForensicsInput): FaultBudgetView {
 }
 
 function liarOf(input: ForensicsInput): LiarView | null {
-  const { genesis, self, name, declarationOf } = input;
+  const { cluster, self, name } = input;
+  const { genesis, membership } = cluster;
+  const declarationOf = (id: MemberId): FaultDeclaration => seatIn(cluster, id).declaration;
   if (self === null || input.lies === null) return null;
   const voters = genesis.roster.map(({ id }) => id);
   const lies = (id: MemberId): boolean => declarationOf(id).behaviours.length > 0;
@@ -220,7 +216,7 @@ function liarOf(input: ForensicsInput): LiarView | null {
     })),
     presentWords: input.seats.flatMap(({ summary }) => summary?.lastWrite?.value ?? []),
     n: voters.length,
-    f: liarsTolerated(genesis, input.voters.length),
+    f: liarsTolerated(genesis, membership.voters.length),
     otherLiars: others.filter(({ id }) => isDeclaredFaulty(declarationOf(id))).length,
   };
 }
@@ -243,7 +239,7 @@ const ownLie: LieDescription = { id: ownLieId, title: 'Tell your own lie', waits
 function describeLying(
   lying: readonly Behaviour[],
   self: MemberId,
-  { menu, firstLies, seats, genesis }: ForensicsInput,
+  { menu, firstLies, seats, cluster: { genesis } }: ForensicsInput,
 ): Pick<LiarView, 'titles' | 'doing' | 'isTold' | 'waitsFor' | 'press'> {
   const kinds = lying.map(({ what }) => [...menu, ownLie].find(({ id }) => id === what));
   const titles = kinds.map((kind) => kind?.title ?? '');
@@ -264,7 +260,7 @@ function describeLying(
   return { titles, doing, isTold, waitsFor, press: liePressText(newest, situation) };
 }
 
-function whyNotLie({ genesis, mayLie, isRunning }: ForensicsInput): string | null {
+function whyNotLie({ cluster: { genesis }, mayLie, isRunning }: ForensicsInput): string | null {
   if (!isBuiltIn(genesis.protocol)) return 'Your replica does what its file says. Edit the file.';
   if (!mayLie) return 'The facilitator does not allow lies.';
   return isRunning ? null : 'Your replica is not running.';

@@ -1,30 +1,21 @@
-/** Builds a live room's view of lies and evidence for one epoch. Its texts are tagged for the untrusted-text filter. */
-import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+/** What only this tab knows of the lies in one epoch of a live room. Its texts are tagged for the untrusted-text filter. */
+import { type RoomProtocolName } from '#protocols/registry.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
-import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import { lieReportSchema, type NumberedLie } from '#runtime/tab/worker-messages.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
-import type { ProposalIndex } from '#ui/cluster/model/events/proposal-index.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import { hasNoNews, type SeatView } from '#runtime/cluster/seat-view.ts';
-import {
-  convictedLie,
-  type DrawnLie,
-  drawnLieOf,
-  emptyLieSchedule,
-  type KnownLie,
-  nextLieSchedule,
-  reportedLie,
-} from './drawn-lie.ts';
+import { type KnownLie, reportedLie } from './drawn-lie.ts';
 import { forensicsOf, type ForensicsView } from './forensics.ts';
 import { loadLieDescriptions } from './lie-and-bug-menus.ts';
 import type { LieDescription } from './lie-text.ts';
-import { FirstLies, toldLiesOf, unreachedFrom, withoutAbsentReceivers } from './told-lies.ts';
+import { FirstLies, toldLiesOf, unreachedFrom } from './told-lies.ts';
+import type { ClusterPresenter, OwnLies } from '#ui/cluster/model/cluster-presenter.ts';
 
 /** The replica that has the dock in place of this screen's own, and the lies that its tab has reported. */
-interface DockedLiar {
+export interface DockedLiar {
   readonly docked: MemberId | null;
   readonly card: {
     readonly toldLies: readonly NumberedLie[];
@@ -34,12 +25,9 @@ interface DockedLiar {
 
 export class RoomLies {
   readonly #session: ScreenSession;
-  readonly #run: EpochRun;
-  readonly #proposals: ProposalIndex;
+  readonly #presenter: ClusterPresenter;
   readonly #onLoaded: () => void;
   readonly #tagger: UntrustedTextTagger;
-  #schedule = emptyLieSchedule;
-  #presses = 0;
   readonly #firstLies = new FirstLies();
   /** The number of the last report that {@link update} has read. */
   #lastRead = 0;
@@ -47,15 +35,9 @@ export class RoomLies {
   #menu: readonly LieDescription[] | null = null;
 
   /** @param onLoaded called when the descriptions of the lies have loaded */
-  constructor(
-    session: ScreenSession,
-    run: EpochRun,
-    proposals: ProposalIndex,
-    onLoaded: () => void,
-  ) {
+  constructor(session: ScreenSession, presenter: ClusterPresenter, onLoaded: () => void) {
     this.#session = session;
-    this.#run = run;
-    this.#proposals = proposals;
+    this.#presenter = presenter;
     this.#onLoaded = onLoaded;
     this.#tagger = new UntrustedTextTagger(session.moderation);
   }
@@ -72,40 +54,20 @@ export class RoomLies {
     this.#firstLies.update(forensics.lying, toldLiesOf(fresh, unreachedFrom(id, judged)), id);
   }
 
-  /** Ends the picture of the lie, because the person has written or has closed it. */
-  goOn(): void {
-    this.#presses++;
-  }
-
   /** The first report of each active lie that has been told, without tags. */
   get told(): readonly NumberedLie[] {
     return this.#firstLies.reports;
   }
 
-  at(
-    now: number,
-    seats: readonly SeatView[],
-    dock: DockedLiar,
-  ): { forensics: ForensicsView; lie: DrawnLie | null } {
-    const { id, isSecret, forensics: known } = this.#session;
-    if (known.isLying && !this.#menu) this.#loadMenu(this.#run.genesis.protocol);
-    const forensics = this.#forensics(seats);
-    // While lies are secret, draw none: a neighbour could see the screen. The drawing waits for the reveal.
-    if (isSecret) return { forensics, lie: null };
-    const { convictions } = forensics;
-    const own = this.told.map((lie) => reportedLie(id, this.#tagged(lie)));
-    const told = [...own, ...this.#reportedBy(dock)];
-    this.#schedule = nextLieSchedule(this.#schedule, [...convictions.map(convictedLie), ...told], {
-      now,
-      protocol: protocolNamed(this.#run.genesis.protocol),
-      seats: seats.map((seat) => ({
-        ...seat,
-        lying: seat.id === id ? known.lying : known.declarationOf(seat.id).behaviours,
-      })),
-      presses: this.#presses,
-    });
-    const lie = drawnLieOf(this.#schedule, convictions, now, [id, dock.docked ?? id]);
-    return { forensics, lie: withoutAbsentReceivers(lie, seats) };
+  own(dock: DockedLiar): OwnLies | 'secret' {
+    const { id, isSecret, forensics } = this.#session;
+    if (isSecret) return 'secret';
+    const told = this.told.map((lie) => reportedLie(id, this.#tagged(lie)));
+    return {
+      replicas: [id, dock.docked ?? id],
+      lying: forensics.lying,
+      told: [...told, ...this.#reportedBy(dock)],
+    };
   }
 
   /**
@@ -115,41 +77,36 @@ export class RoomLies {
   #reportedBy({ docked, card }: DockedLiar): readonly KnownLie[] {
     if (!docked || !card) return [];
     const { forensics, links } = this.#session;
-    const { lie } = this.#schedule.current ?? {};
+    const { lie } = this.#presenter.lieSchedule.current ?? {};
     const isDeclared = forensics.declarationOf(docked).behaviours.length > 0;
     if (!links.cutOf(docked) && !isDeclared) return [];
     const reported = card.toldLies.map((one) => reportedLie(docked, this.#tagged(one, docked)));
     const isDrawn = lie?.source === 'report' && lie.liar === docked;
-    if (isDrawn && card.forensics.liar?.lying.length === 0) this.goOn();
+    if (isDrawn && card.forensics.liar?.lying.length === 0) this.#presenter.goOn();
     return reported;
   }
 
-  #forensics(seats: readonly SeatView[]): ForensicsView {
-    const { id, forensics, roomConfig, machine } = this.#session;
-    const { archive, ownLie, lying } = forensics;
-    const { convictions = [], fork = null } = archive ?? {};
-    const run = this.#run;
+  forensics(seats: readonly SeatView[]): ForensicsView {
+    const { id, run, forensics, roomConfig, machine } = this.#session;
+    const { ownLie, lying } = forensics;
+    const { state: cluster, reports } = this.#presenter;
+    if (forensics.isLying && !this.#menu) this.#loadMenu(cluster.genesis.protocol);
     const own = ownLie && {
       ...ownLie,
       sent: ownLie.sent.map((step) => this.#tagger.data(lieComparisonSchema, step, id)),
     };
     return forensicsOf({
-      genesis: run.genesis,
+      cluster,
+      reports,
       self: id,
       name: memberNameTag,
-      voters: run.membership.voters,
-      declarationOf: (member) => forensics.declarationOf(member),
-      convictions,
-      holdersOf: (conviction) => archive?.holdersOf(conviction) ?? [],
-      fork,
-      reports: this.#proposals.about(convictions, fork),
-      lies: run.seated ? forensics.lies.map((lie) => this.#tagged(lie)) : null,
+      lies: run?.seated ? forensics.lies.map((lie) => this.#tagged(lie)) : null,
       firstLies: this.#firstLies.reports,
       menu: this.#menu ?? [],
       seats,
       secrets: { lying, own },
       isRunning: machine?.condition === 'running',
-      isLoadingLies: run.machine?.isLoadingLies ?? false,
+      isLoadingLies: run?.machine?.isLoadingLies ?? false,
       mayLie: roomConfig?.lies ?? true,
     });
   }

@@ -20,7 +20,8 @@ import type {
 import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { MessageMeter, type MessageCountsView } from './message-meter.ts';
-import type { SeatTrackers } from '#runtime/cluster/seat-tracker.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
+import type { MessageTotals } from '#runtime/host/message-tally.ts';
 
 /** One client operation in a linearizability violation. Times are in ms since the first of these operations began. */
 export interface ViolationOperationView {
@@ -83,17 +84,18 @@ export class RoomMeasurements {
     this.linearizability = { state: 'idle' };
   }
 
-  /** Takes a sample, and returns the message counts for `n` replicas; `null` if the protocol defines no counts. */
+  /** Takes a sample, and returns the message counts; `null` if the protocol defines none. */
   counts(
-    seats: Pick<SeatTrackers, 'claimSources' | 'sent'>,
-    n: number,
+    seats: readonly Pick<SeatView, 'summary' | 'confirmationsNeeded'>[],
+    sent: MessageTotals,
     now: number,
   ): MessageCountsView | null {
     if (!this.#meter) return null;
-    const decided = highestCorroboratedNumber(seats.claimSources, ({ summary }) =>
+    const n = seats.length;
+    const decided = highestCorroboratedNumber(seats, ({ summary }) =>
       summary ? this.#decided(summary) : undefined,
     );
-    this.#meter.addSample(now, decided ?? 0, seats.sent);
+    this.#meter.addSample(now, decided ?? 0, sent);
     return { ...this.#meter.view(n), elsewhere: elsewhere(this.#protocol, n) };
   }
 

@@ -1,6 +1,6 @@
 /** Collects the diagnostics for the inspector's section *Health of this tab*. */
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
-import type { SeatTrackers } from '#runtime/cluster/seat-tracker.ts';
+import type { ClusterState } from '#runtime/cluster/cluster-model.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 /** Diagnostics of this tab, for troubleshooting. */
@@ -17,7 +17,7 @@ export interface TabHealth {
 
 export function tabHealthOf(
   session: ScreenSession,
-  trackers: SeatTrackers,
+  seats: ClusterState['seats'],
   storage: string,
 ): TabHealth {
   const links = session.links.all();
@@ -26,7 +26,7 @@ export function tabHealthOf(
       peer: session.moderation.names.has(peer) ? memberNameTag(peer) : peer.slice(0, 8),
       count,
     })),
-    traceGaps: trackers.all().reduce((sum, { gaps }) => sum + gaps, 0),
+    traceGaps: Object.values(seats).reduce((sum, { gaps }) => sum + gaps, 0),
     connections: links.reduce((sum, { connections }) => sum + connections, 0),
     storage,
   };

@@ -1,6 +1,6 @@
 /** Messages in flight, for the picture, from the traces of their senders. */
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { StepBatch } from '#runtime/cluster/cluster-events.ts';
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 
 /** A message in flight, drawn as a dot from seat to seat. */
@@ -67,7 +67,7 @@ export class InFlightMessages {
 
   addSteps(
     from: ReplicaId,
-    batch: TraceBatch<unknown>,
+    batch: StepBatch,
     options: {
       readonly now: number;
       readonly flightMs: number;

@@ -4,6 +4,7 @@ import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { DeviceReport } from '#runtime/room/entry/device-report.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { memberNameTag } from './untrusted/text-tags.ts';
+import { describeBotHost } from '#runtime/cluster/seat-views.ts';
 
 export interface LobbyMember {
   readonly id: MemberId;
@@ -24,10 +25,9 @@ export interface LobbyMember {
 }
 
 /** Says in whose tab a bot runs: `a bot in Leo’s tab`. Empty for a person. */
-export function describeBotHost({ roomConfig, id: own }: ScreenSession, id: MemberId): string {
-  const tab = roomConfig?.bots.find((bot) => bot.id === id)?.tab;
-  if (tab === undefined) return '';
-  return tab === own ? 'a bot in your tab' : `a bot in ${memberNameTag(tab)}’s tab`;
+export function describeBot({ roomConfig, id: self }: ScreenSession, id: MemberId): string {
+  const host = roomConfig?.bots.find((bot) => bot.id === id)?.tab;
+  return host ? describeBotHost(host, { self, name: memberNameTag }) : '';
 }
 
 export function lobbyMembersOf(session: ScreenSession): readonly LobbyMember[] {
@@ -37,7 +37,7 @@ export function lobbyMembersOf(session: ScreenSession): readonly LobbyMember[] {
     name: memberNameTag(id),
     mine: id === session.id,
     facilitator: session.facilitators.includes(id),
-    bot: describeBotHost(session, id),
+    bot: describeBot(session, id),
     wantsSeat,
     linkedWith,
     device,

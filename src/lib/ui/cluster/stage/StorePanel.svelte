@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Attachment } from 'svelte/attachments';
-  import type { StoreView } from '#ui/cluster/model/store-view.ts';
+  import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
   import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';

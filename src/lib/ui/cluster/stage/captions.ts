@@ -7,7 +7,7 @@ import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
 import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
 import { describeFace, lastWriteOf } from '#ui/cluster/model/faces.ts';
 import { isCountingVotes, isForked, type SeatView } from '#runtime/cluster/seat-view.ts';
-import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 import {
   deviceFaultTexts,
   liarLabels,

@@ -17,7 +17,7 @@ import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
-import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 
 /** What a stage draws of one moment. */
 export interface StagePicture {

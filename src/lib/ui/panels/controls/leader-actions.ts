@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { protocolNamed, type AnyOutline } from '#protocols/registry.ts';
 import { seatTransferRequest, botToReplace } from '#ui/panels/bots/bot-seats.ts';
-import { describeBotHost } from '#ui/cluster/model/members.ts';
+import { describeBot } from '#ui/cluster/model/members.ts';
 import type { Membership } from '#runtime/room/membership.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { SeatView, SeatMembership } from '#runtime/cluster/seat-view.ts';
@@ -53,7 +53,7 @@ export function leaderActionsInRoom(
     .filter(
       ({ id, wantsSeat }) => wantsSeat && id !== session.id && !membership.members.includes(id),
     )
-    .map(({ id }) => ({ id, name: memberNameTag(id), bot: describeBotHost(session, id) }));
+    .map(({ id }) => ({ id, name: memberNameTag(id), bot: describeBot(session, id) }));
   const rows = leaderActionsOf({
     seats,
     newcomers,

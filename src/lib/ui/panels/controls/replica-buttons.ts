@@ -12,7 +12,6 @@ import type { ReplicaSettings, FaultAction } from '#runtime/controls/actions.ts'
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { LiarView } from '#ui/cluster/lies/forensics.ts';
-import type { SeatTracker } from '#runtime/cluster/seat-tracker.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
@@ -304,21 +303,21 @@ interface RoomContext {
   readonly name?: string;
 }
 
-/** Builds the panel for this tab's replica, whose state `own` tracks; `null` if the tab has no seat. */
+/** Builds the panel for this tab's replica; `null` if the tab has no seat. */
 export function replicaPanelViewInRoom(
   session: ScreenSession,
-  own: SeatTracker,
   { header, seats, liar, name }: RoomContext,
 ): ReplicaPanelView | null {
   const { run, machine, freeze } = session;
   if (!run?.seated || !liar) return null;
+  const summary = seats.find(({ mine }) => mine)?.summary ?? null;
   return replicaPanelViewOf({
-    ...outageOf(seats, { self: session.id, summary: own.summary }, run.genesis),
+    ...outageOf(seats, { self: session.id, summary }, run.genesis),
     name,
     quorum: header.quorum,
     peers: seats.filter(({ mine }) => !mine).map(({ id }) => id),
     machine: machine ?? { condition: 'starting' },
-    assumptionBroken: seats.find(({ mine }) => mine)?.summary?.assumptionBroken ?? null,
+    assumptionBroken: summary?.assumptionBroken ?? null,
     settings: session.controls.settings,
     unstoredWrites: run.lostWrites.unstored?.writes ?? 0,
     liar,

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { StoreView } from '#ui/cluster/model/store-view.ts';
+  import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { committedSentence, storeSentence } from '#ui/cluster/stage/captions.ts';
   import ForkNote from '#ui/cluster/stage/ForkNote.svelte';

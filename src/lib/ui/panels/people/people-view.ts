@@ -4,7 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
-import { describeBotHost, type LobbyMember } from '#ui/cluster/model/members.ts';
+import { describeBot, type LobbyMember } from '#ui/cluster/model/members.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import { graphemesOf } from '#signaling/rules/names.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
@@ -86,7 +86,7 @@ export function peopleViewOf(session: ScreenSession): PeopleView {
       state: removed.has(id) ? 'removed' : present ? 'here' : 'absent',
       mine: id === session.id,
       facilitator: session.facilitators.includes(id),
-      bot: describeBotHost(session, id),
+      bot: describeBot(session, id),
       isRenamed: given.some((one) => one.id === id),
       flood: removed.has(id) ? null : floodOf(session, id),
     })),

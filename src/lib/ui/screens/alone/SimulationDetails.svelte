@@ -36,7 +36,7 @@
   const { timeline, frame, picture, machines, timeTravel } = $derived(cluster);
   const { harness, genesis } = $derived(timeline);
   // The observer is not reactive, so depend on `frame`: its chart grows only when a frame is added.
-  const steps = $derived((void frame, timeline.observer.tracker.steps));
+  const steps = $derived((void frame, timeline.observer.presenter.steps));
 
   /** The last linearizability result, with the timeline that was checked, so that other branches do not show it. */
   let check = $state.raw<{ readonly of: object; readonly view: LinearizabilityView } | null>(null);

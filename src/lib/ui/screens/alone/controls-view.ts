@@ -9,7 +9,7 @@ import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
 import type { LieDescription } from '#ui/cluster/lies/lie-text.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
-import { machineViewsOf, membershipOf, type SimulationViewContext } from './simulated-picture.ts';
+import { machineViewsOf, type SimulationViewContext } from './simulated-picture.ts';
 
 const wiped = {
   condition: 'halted',
@@ -28,28 +28,24 @@ export function simulatedControlsView(
 ): ControlsView {
   const { protocol: name, switches } = context.genesis;
   const protocol = protocolNamed(name);
-  const replica = (id: string | null) => frame.replicas.find((one) => one.id === id);
-  const own = replica(context.self) as ReplicaFrame;
+  const own = frame.replicas.find(({ id }) => id === context.self) as ReplicaFrame;
   const { condition, summary, faults, lies, firstLies } = own;
   const seats = machineViewsOf(frame, context);
-  const membership = membershipOf(frame, context.genesis);
+  const { cluster, reports } = frame;
+  const { membership } = cluster;
   const { voters, members } = membership;
   const self = context.self as ReplicaId;
   const forensics = forensicsOf({
     ...context,
-    voters,
+    cluster,
+    reports,
     lies,
     firstLies,
     menu,
     seats,
-    convictions: frame.convictions,
-    holdersOf: (conviction) => frame.holders.get(conviction) ?? [],
-    fork: frame.fork,
     isRunning: condition === 'running',
     isLoadingLies: false,
     mayLie: true,
-    reports: frame.reports,
-    declarationOf: (id) => declarationOf(replica(id)),
   });
   const buttons = replicaPanelViewOf({
     ...outageOf(seats, { self, summary }, context.genesis),
@@ -100,13 +96,6 @@ function headerOf(
     writingBlocker: null,
   };
 }
-
-const declarationOf = (replica: ReplicaFrame | undefined) => ({
-  behaviours: [...(replica?.lying ?? [])],
-  hasLied: Boolean(replica?.lies.length),
-  lostDisk: replica?.condition === 'wiped',
-  lostWrites: replica?.hasLostWrites ?? false,
-});
 
 export const isSeatIsolated = ({ faults }: SeatView, all: readonly SeatView[]): boolean =>
   all.length > 1 && faults.filter(({ cut }) => cut === 'both').length === all.length - 1;

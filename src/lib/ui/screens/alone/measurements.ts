@@ -9,10 +9,10 @@ import {
 } from '#ui/cluster/measure/room-measurements.ts';
 import type { MessageCountsView } from '#ui/cluster/measure/message-meter.ts';
 import type { TimelineFrame } from './timeline-frame.ts';
-import { membershipOf } from './simulated-picture.ts';
 import { trustedClaimSource } from '#runtime/room/corroboration.ts';
 import type { SimulationTimeline } from './simulation-timeline.ts';
 import { startWorker } from '#runtime/tab/browser-workers.ts';
+import { seatIn } from '#runtime/cluster/cluster-model.ts';
 
 /** Messages per decision from the start to `frame`. */
 export function messageCountsAt(
@@ -22,14 +22,10 @@ export function messageCountsAt(
   const { genesis, simulation } = timeline;
   const measured = new RoomMeasurements();
   measured.begin({ protocol: genesis.protocol, timing: simulation.timing });
-  const { length: n } = membershipOf(frame, genesis).members;
-  const sample = ({ replicas, at }: TimelineFrame) => {
-    const claimSources = replicas.map(({ summary }) => ({ summary, ...trustedClaimSource }));
-    return measured.counts(
-      { claimSources, sent: sumMessageTotals(replicas.map(({ sent }) => sent)) },
-      n,
-      at,
-    );
+  const { members } = frame.cluster.membership;
+  const sample = ({ cluster, replicas, at }: TimelineFrame) => {
+    const seats = members.map((id) => ({ ...seatIn(cluster, id), ...trustedClaimSource }));
+    return measured.counts(seats, sumMessageTotals(replicas.map(({ sent }) => sent)), at);
   };
   sample(timeline.frameAt(0));
   return sample(frame);

@@ -13,7 +13,7 @@ import { familyOf, protocolNamed, protocolNames, type ProtocolName } from '#prot
 import { jobThreadOf } from '#runtime/budget/supervisor.ts';
 import { parseScriptLink } from '#runtime/simulator/scripts/script-link.ts';
 import { checkContinuedScript } from '#runtime/simulator/scripts/dry-run.ts';
-import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
 import type { EpochChoice } from '#ui/panels/epoch/epoch-choice.ts';
 import { watchLoading } from '#runtime/version/missing-chunks.ts';

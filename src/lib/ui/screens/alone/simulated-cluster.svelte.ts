@@ -18,7 +18,7 @@ import {
   Stopwatch,
 } from '#runtime/budget/time-budget.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
-import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 import { type DrawnLie, drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import type { PastStagePicture, StagePicture } from '#ui/cluster/time/stage-history.ts';

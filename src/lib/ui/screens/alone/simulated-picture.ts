@@ -1,16 +1,13 @@
 /** Converts simulation frames to pictures for the stage: the true state, or only what one replica can know. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { protocolNamed } from '#protocols/registry.ts';
-import { noReplicaSettings, replicaSettingsOf } from '#runtime/controls/actions.ts';
+import { noReplicaSettings } from '#runtime/controls/actions.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { epochTimingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
-import { Membership } from '#runtime/room/membership.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import { drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
-import { convictionViewOf, type EvidenceContext } from '#ui/cluster/model/events/evidence-views.ts';
 import {
   inFlightMessagesMax,
   areHeartbeatsShown,
@@ -19,54 +16,27 @@ import {
 } from '#ui/cluster/model/in-flight-messages.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
-import {
-  type SeatView,
-  liarStatusOf,
-  seatView,
-  type SeatViewInput,
-} from '#runtime/cluster/seat-view.ts';
+import { type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
 import type { SimulationTimeline } from './simulation-timeline.ts';
+import { seatViewsOf, type Viewer } from '#runtime/cluster/seat-views.ts';
+import { stagePictureOf } from '#ui/cluster/model/stage-picture.ts';
 
-export interface SimulationViewContext extends EvidenceContext {
+export interface SimulationViewContext extends Viewer {
   readonly genesis: Genesis;
 }
 
-export function membershipOf({ replicas }: TimelineFrame, { roster }: Genesis): Membership {
-  const membership = new Membership(roster.map(({ id }) => id));
-  for (const { summary } of replicas) if (summary) membership.learn(summary);
-  return membership;
-}
-
 /** All machines, also those that are not members of the cluster. */
-export function machineViewsOf(
-  frame: TimelineFrame,
-  { genesis, self, name }: SimulationViewContext,
-): readonly SeatView[] {
-  const { leaderTimers } = protocolNamed(genesis.protocol).terms;
-  const membership = membershipOf(frame, genesis);
-  return frame.replicas.map((replica, index) => {
-    const { id, at, condition, summary, timers, lying, unstored, hasLostWrites } = replica;
-    const isTicking = condition === 'running' && !frame.isFrozen;
-    const timer = isTicking && timers.find((one) => leaderTimers.includes(one.name));
-    const known: SeatViewInput = {
-      id,
-      name: name(id),
-      index,
-      mine: id === self,
-      condition,
-      summary,
-      ...replicaSettingsOf(replica),
-      unstored,
-      hasLostWrites,
-      fork: frame.reportedFork,
-      liar: liarStatusOf(id, lying, frame.convictions),
-      hasLied: replica.lies.length > 0,
-      timer: timer ? { setAt: at + timer.leftTicks - timer.ticks, ticks: timer.ticks } : null,
-    };
-    return seatView(known, membership);
-  });
-}
+export const machineViewsOf = (
+  { cluster, at, replicas }: TimelineFrame,
+  viewer: Viewer,
+): readonly SeatView[] =>
+  seatViewsOf(
+    cluster,
+    viewer,
+    at,
+    replicas.map(({ id }) => id),
+  );
 
 /**
  * Infers the partition at `frame`. A script records only link cuts, so a side with one replica looks like a replica
@@ -101,29 +71,18 @@ export function simulatedPicture(
   viewContext: SimulationViewContext,
   machines = machineViewsOf(frame, viewContext),
 ): StagePicture {
-  const { epoch, protocol, switches } = viewContext.genesis;
-  const { members, voters } = membershipOf(frame, viewContext.genesis);
-  const own = (frame.replicas.find(({ id }) => id === viewContext.self) ??
-    frame.replicas[0]) as ReplicaFrame;
-  const convictions = frame.convictions.map((evidence) =>
-    convictionViewOf(evidence, viewContext, frame.reports, frame.holders.get(evidence)),
-  );
-  const lie = drawnLieOf(frame.lieSchedule, convictions, frame.at);
+  const { cluster, reports, replicas, commands } = frame;
+  const { members } = cluster.membership;
+  const seats = machines.filter(({ id }) => members.includes(id));
+  const picture = stagePictureOf(cluster, viewContext, seats, reports);
+  const own = (replicas.find(({ id }) => id === viewContext.self) ?? replicas[0]) as ReplicaFrame;
+  const lie = drawnLieOf(frame.lieSchedule, picture.convictions, frame.at);
   return {
-    header: {
-      epoch,
-      protocol,
-      switches,
-      quorum: protocolNamed(protocol).quorum(voters.length, switches),
-      partition: null,
-    },
-    seats: machines.filter(({ id }) => members.includes(id)),
-    flights: [],
-    commands: frame.commands,
+    ...picture,
+    header: { ...picture.header, epoch: viewContext.genesis.epoch },
+    commands,
     store: { ...own.store, holder: viewContext.name(own.id) },
-    convictions,
     lie: lie?.isProven ? lie : null,
-    isForked: frame.fork !== null,
   };
 }
 

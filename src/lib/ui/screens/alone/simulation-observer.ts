@@ -2,7 +2,6 @@
 import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import { timerActionText } from '#ui/panels/controls/by-hand/pending-steps.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
 import { commandDigestsIn } from '#runtime/host/executed-digests.ts';
@@ -14,14 +13,16 @@ import type { ClientCall as Call } from '#runtime/simulator/clients.ts';
 import { wrongAnswerIn } from '#runtime/simulator/checks/history.ts';
 import type { ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
-import { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
-import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
 import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
-import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
 import { machineConditionOf, type TimelineFrame } from './timeline-frame.ts';
 import { endpointNameIn, protocolOfScript, describeScriptStep } from './script-text.ts';
+import { convictionIdOf } from '#protocols/shared/kit/evidence/evidence.ts';
+import { seatIn } from '#runtime/cluster/cluster-model.ts';
+import { ClusterPresenter } from '#ui/cluster/model/cluster-presenter.ts';
+import { frameEventsOf } from './frame-events.ts';
+import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 
 /** A simulated run has no time of day: screens show the time since its start. */
 export const simulatedWallClockZero = 0;
@@ -30,26 +31,17 @@ const judgedMax = 200;
 
 type FrameReport = Pick<
   TimelineFrame,
-  | 'cause'
-  | 'commands'
-  | 'writer'
-  | 'waiting'
-  | 'convictions'
-  | 'holders'
-  | 'fork'
-  | 'reportedFork'
-  | 'requestStatus'
+  'cause' | 'commands' | 'writer' | 'waiting' | 'requestStatus'
 >;
 
 export class SimulationObserver {
   readonly eventLog: EventLog;
-  readonly tracker: ClusterTracker;
+  readonly presenter: ClusterPresenter;
   /** The first violation that a checker found. */
   violation: { readonly at: Ticks; readonly id: string; readonly text: string } | null = null;
   readonly #playback: ScriptPlayback;
   readonly #script: Script;
   readonly #names = new Map<string, string>();
-  readonly #writer: EventLogger;
   readonly #commands = new CommandHistory();
   /** The automatic writer's commands. They are kept apart, or they would push the user's commands out of the list. */
   readonly #autoWrites = new CommandHistory();
@@ -57,9 +49,9 @@ export class SimulationObserver {
   readonly #open = new Map<number, Call>();
   #calls = 0;
   #evidenceSeen = 0;
-  #convictions: readonly Evidence[] = [];
-  #holders: TimelineFrame['holders'] = new Map();
-  #isForkReported = false;
+  /** The frame that the model was last brought to. */
+  #shown: Pick<TimelineFrame, 'replicas' | 'isFrozen'> | null = null;
+  readonly #summaries = new Map<MemberId, ReplicaSummary>();
   #cause = '';
   #reportedAt = -1;
   #steps: { from: MemberId; incarnation: number; event: WireTraceEvent<unknown>; isLate: false }[] =
@@ -77,11 +69,9 @@ export class SimulationObserver {
       () => queue.now,
       () => simulatedWallClockZero,
     );
-    this.#writer = new EventLogger(this.eventLog, this.name);
-    const requestStatus = new LeaderRequestStatus(() => true, this.name);
-    this.tracker = new ClusterTracker(
-      { protocol: genesis.protocol, timing, voters },
-      { eventLogger: this.#writer, requestStatus },
+    this.presenter = new ClusterPresenter(
+      { genesis, timing, self: null },
+      { eventLog: this.eventLog, commands: this.#commands, name: this.name, isOurs: () => true },
     );
   }
 
@@ -91,7 +81,8 @@ export class SimulationObserver {
     const event = toWireTraceEvent(protocolOfScript(this.#script), traced);
     const { replica: from, incarnation } = traced;
     this.#steps.push({ from, incarnation, event, isLate: false });
-    this.tracker.forks.add(from, commandDigestsIn(traced.effects));
+    const digests = commandDigestsIn(traced.effects);
+    if (digests.length > 0) this.presenter.add({ type: 'executed', from, digests });
     this.#cause ||= this.name(from) + this.#describeCause(traced);
   }
 
@@ -104,23 +95,21 @@ export class SimulationObserver {
     const { idOf, machines } = this.#playback.simulation;
     const { tone, text } = describeScriptStep(step, this.#script);
     if (tone) this.eventLog.add(text, tone, 'machine' in step ? [idOf(step.machine)] : []);
-    if (step.type === 'turn') this.tracker.forks.distrust(idOf(step.machine));
+    if (step.type === 'turn') this.#declareLies(idOf(step.machine));
     if (step.type === 'crash') this.#reportLostWrites(step.machine);
     // Use the step as the frame's cause, except for deliveries and freezes: the replica's event names the message.
     if (!['deliver', 'deliverAll', 'freeze'].includes(step.type)) this.#cause = text;
     this.#flush();
     for (const one of machines)
-      this.tracker.steps.chart.become(one.self, machineConditionOf(one), step.at);
+      this.presenter.steps.chart.become(one.self, machineConditionOf(one), step.at);
   }
 
   /** Reports everything since the last call. */
   nextReport(): FrameReport {
-    const { simulation, forensics } = this.#playback;
+    const { simulation } = this.#playback;
     this.#flush();
     this.#reportCommands();
     this.#reportEvidence();
-    this.#reportHolders();
-    this.tracker.checkForFork();
     this.#reportViolation();
     // A manual step may have many effects. Report the last election or commit as its result.
     const newLines = this.eventLog.lines
@@ -138,12 +127,29 @@ export class SimulationObserver {
       commands: this.#commands.lines,
       writer: client === null ? null : { client, isOn, last },
       waiting: [...waiting].map((client) => simulation.clients.seatOf(client)),
-      convictions: this.#convictions,
-      holders: this.#holders,
-      fork: forensics?.fork ?? null,
-      reportedFork: this.tracker.forks.found,
-      requestStatus: this.tracker.requestStatus.text,
+      requestStatus: this.presenter.requestStatus.text,
     };
+  }
+
+  /** Learns the proposals of a frame that another timeline has made. Later evidence may refer to them. */
+  recall({ replicas, cluster }: TimelineFrame): void {
+    this.#addProposals(replicas);
+    this.presenter.proposals.about(cluster.convictions, cluster.fork);
+  }
+
+  /** Brings the model to the state of `frame`, and returns what a frame keeps of it. */
+  show(
+    frame: Pick<TimelineFrame, 'replicas' | 'isFrozen'>,
+  ): Pick<TimelineFrame, 'cluster' | 'reports'> {
+    const { model } = this.presenter;
+    const before = this.#shown?.isFrozen === frame.isFrozen ? this.#shown.replicas : [];
+    const changed = frame.replicas.filter((replica, i) => replica !== before[i]);
+    this.#shown = frame;
+    this.#addProposals(changed);
+    // The script's steps have their own sentences, so these events go past the list of events.
+    for (const event of frameEventsOf(model.state, frame, changed))
+      model.apply(event, this.eventLog.now());
+    return { cluster: model.state, reports: this.presenter.reports };
   }
 
   /** Checks all answers so far against the log and against each other. */
@@ -155,6 +161,22 @@ export class SimulationObserver {
     this.#reportViolation();
   }
 
+  #addProposals(replicas: TimelineFrame['replicas']): void {
+    for (const { id, summary } of replicas) {
+      if (!summary || summary === this.#summaries.get(id)) continue;
+      this.#summaries.set(id, summary);
+      this.presenter.proposals.addSummary(id, summary);
+    }
+  }
+
+  /** Tells the model at once, because it must not compare what a liar executes. */
+  #declareLies(from: MemberId): void {
+    const { model } = this.presenter;
+    const behaviours = [...this.#playback.simulation.liars.of(from)];
+    const declaration = { ...seatIn(model.state, from).declaration, behaviours };
+    model.apply({ type: 'declared', from, declaration }, this.eventLog.now());
+  }
+
   #reportLostWrites(machine: number): void {
     const { self, unstored } = this.#playback.simulation.machines[machine] ?? {};
     if (!self || !unstored) return;
@@ -163,7 +185,7 @@ export class SimulationObserver {
   }
 
   #flush(): void {
-    this.tracker.addCut({ updates: [], steps: this.#steps }, this.eventLog.now());
+    this.presenter.addCut({ updates: [], steps: this.#steps });
     this.#steps = [];
   }
 
@@ -204,35 +226,26 @@ export class SimulationObserver {
     if (this.#open.size < before && history.length <= judgedMax) this.judge();
   }
 
-  /** Turns new evidence into convictions: at most one per replica and kind of evidence. */
+  /** Reports new evidence and its holders. A replica stays listed after its archive drops the statements. */
   #reportEvidence(): void {
-    const { evidence: all = [], fork } = this.#playback.forensics ?? {};
+    const { presenter } = this;
+    const { forensics } = this.#playback;
+    if (!forensics) return;
+    const { evidence: all, fork } = forensics;
     const fresh = all.slice(this.#evidenceSeen);
     this.#evidenceSeen = all.length;
-    if (fork && !this.#isForkReported) {
-      this.#isForkReported = true;
-      this.#writer.forensics({ type: 'forked', fork });
+    if (fork && !presenter.state.fork) {
+      presenter.add({ type: 'forked', fork });
       fresh.push(...fork.verdict.evidence);
     }
     for (const evidence of fresh) {
-      const { accused, kind } = evidence;
-      if (this.#convictions.some((one) => one.accused === accused && one.kind === kind)) continue;
-      this.#convictions = [...this.#convictions, evidence];
-      this.#writer.forensics({ type: 'convicted', evidence });
+      if (!(convictionIdOf(evidence) in presenter.state.holders))
+        presenter.add({ type: 'convicted', evidence, holders: [] });
     }
-  }
-
-  /**
-   * Records which replicas hold each conviction's evidence. A replica stays listed after its archive drops the
-   * statements.
-   */
-  #reportHolders(): void {
-    for (const conviction of this.#convictions) {
-      const known = this.#holders.get(conviction) ?? [];
-      const holders = this.#playback.forensics?.holdersOf(conviction) ?? [];
-      const fresh = holders.filter((id) => !known.includes(id));
-      if (fresh.length === 0) continue;
-      this.#holders = new Map(this.#holders).set(conviction, [...known, ...fresh]);
+    for (const evidence of presenter.state.convictions) {
+      const known = presenter.state.holders[convictionIdOf(evidence)] ?? [];
+      const holders = [...new Set([...known, ...forensics.holdersOf(evidence)])];
+      if (holders.length > known.length) presenter.add({ type: 'convicted', evidence, holders });
     }
   }
 

@@ -117,9 +117,7 @@ export class SimulationTimeline {
     );
     this.genesis = genesisOf(script, simulation, harness);
     this.observer = new SimulationObserver(this.#playback, script, this.genesis);
-    this.frames.forEach(({ replicas, ...report }, i) =>
-      this.#reports(replicas, this.frames[i - 1], report),
-    );
+    for (const frame of this.frames) this.observer.recall(frame);
     simulation.start();
     // Capture a frame before the first step, so that a replica that crashes at once still has a state and a logged
     // start.
@@ -298,22 +296,6 @@ export class SimulationTimeline {
     if (this.#change && (this.now === 0 || this.#isFlowing || !this.#isSettling)) this.#capture();
   }
 
-  /**
-   * Records the summaries that changed since frame `before`, and returns the reports on the proposals that the
-   * convictions and the fork refer to.
-   */
-  #reports(
-    replicas: TimelineFrame['replicas'],
-    before: TimelineFrame | undefined,
-    { convictions, fork }: Pick<TimelineFrame, 'convictions' | 'fork'>,
-  ): TimelineFrame['reports'] {
-    const { proposals } = this.observer.tracker;
-    for (const [i, { id, summary }] of replicas.entries()) {
-      if (summary && summary !== before?.replicas[i]?.summary) proposals.addSummary(id, summary);
-    }
-    return proposals.about(convictions, fork);
-  }
-
   #capture(): void {
     const { network, timing } = this.simulation;
     const at = this.now;
@@ -343,7 +325,7 @@ export class SimulationTimeline {
     }
     const isFrozen = network.frozenAt !== null;
     const isFlowing = this.#isFlowing;
-    const reports = this.#reports(replicas, before, report);
+    const { cluster, reports } = this.observer.show({ replicas, isFrozen });
     const frame = {
       at,
       replicas,
@@ -351,8 +333,13 @@ export class SimulationTimeline {
       arrived,
       isFrozen,
       isFlowing,
+      cluster,
       reports,
-      lieSchedule: lieScheduleAfter(before, { at, replicas, ...report }, this.harness.protocol),
+      lieSchedule: lieScheduleAfter(
+        before,
+        { at, replicas, cluster, ...report },
+        this.harness.protocol,
+      ),
       ...report,
     };
     this.frames.push(frame);

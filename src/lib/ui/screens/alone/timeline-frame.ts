@@ -4,7 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { convictionIdOf, type Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
+import { convictionIdOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
 import { replicaSettingsOf, type ReplicaSettings } from '#runtime/controls/actions.ts';
 import { isLinkFaulty, noLinkFault, type LinkFault } from '#runtime/controls/link-fault.ts';
@@ -12,7 +12,6 @@ import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import { sumMessageTotals, MessageTally, type MessageTotals } from '#runtime/host/message-tally.ts';
 import type { RunningTimer } from '#runtime/host/timers.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
-import type { SimulatedFork } from '#runtime/simulator/checks/forensics.ts';
 import type { SimulatedMachine } from '#runtime/simulator/machine.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
@@ -25,12 +24,12 @@ import {
   provenLie,
   reportedLie,
 } from '#ui/cluster/lies/drawn-lie.ts';
-import type { ReportedFork } from '#runtime/room/accountability/fork-detector.ts';
-import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
 import { FirstLies, toldLiesOf } from '#ui/cluster/lies/told-lies.ts';
+import type { ClusterState } from '#runtime/cluster/cluster-model.ts';
 
 export interface ReplicaFrame extends ReplicaSettings {
   readonly id: ReplicaId;
@@ -77,13 +76,9 @@ export interface TimelineFrame {
   } | null;
   /** The clients that wait for an answer. */
   readonly waiting: readonly number[];
-  readonly convictions: readonly Evidence[];
-  /** For each conviction, the replicas that have received all parts of its evidence. */
-  readonly holders: ReadonlyMap<Evidence, readonly ReplicaId[]>;
+  /** The seats, the convictions and the forks, as every screen's model has them. */
+  readonly cluster: ClusterState;
   readonly lieSchedule: LieSchedule;
-  /** The fork that signed votes prove, if any. `reportedFork` is a fork found by comparing the replicas' digests. */
-  readonly fork: SimulatedFork | null;
-  readonly reportedFork: ReportedFork | null;
   /** What the replicas reported about the proposals that the convictions and the fork refer to. */
   readonly reports: ProposalReports;
   /** The status of the last operator request to a leader, as a sentence; empty if there was none. */
@@ -105,11 +100,11 @@ export function timelineFrameDigest({ replicas, transit }: TimelineFrame): strin
 /** Updates the schedule that decides which lie is drawn, for the frame that follows `before`. */
 export function lieScheduleAfter(
   before: TimelineFrame | undefined,
-  frame: Pick<TimelineFrame, 'at' | 'replicas' | 'convictions' | 'commands'>,
+  frame: Pick<TimelineFrame, 'at' | 'replicas' | 'cluster' | 'commands'>,
   protocol: AnyProtocol,
 ): LieSchedule {
-  const { at, replicas, convictions, commands } = frame;
-  const proven = convictions.map((one) => {
+  const { at, replicas, cluster, commands } = frame;
+  const proven = cluster.convictions.map((one) => {
     const subjects = one.parts.map(({ body }) => protocol.accountability?.subjectOf(body) ?? null);
     return provenLie({ ...one, id: convictionIdOf(one) }, subjects);
   });

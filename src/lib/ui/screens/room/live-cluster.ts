@@ -1,86 +1,133 @@
-/** Tracks one epoch's cluster for a live screen, using updates from other tabs. The updates are untrusted (T4). */
-import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { protocolNamed } from '#protocols/registry.ts';
-import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
-import { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
-import type { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
-import {
-  CausalOrderBuffer,
-  causalWaitMsOf,
-  type SeatUpdate,
-  type TracedStep,
-} from '#runtime/cluster/causal-order.ts';
-import { sanitizeSeatUpdate } from '#runtime/cluster/sanitize-update.ts';
-import type { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
+/** The cluster of a live room, as one member's screen sees it. Its texts are tagged for the untrusted-text filter. */
+import type { TracedStep } from '#runtime/cluster/causal-order.ts';
+import { isSeatUpdate, type ClusterEvent } from '#runtime/cluster/cluster-events.ts';
+import { ClusterFeed } from '#runtime/cluster/cluster-feed.ts';
+import { ClusterRecord } from '#runtime/cluster/cluster-record.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
+import { seatViewsOf, type Viewer } from '#runtime/cluster/seat-views.ts';
+import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
+import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
+import { RoomLies, type DockedLiar } from '#ui/cluster/lies/room-lies.ts';
+import { ClusterPresenter, type PresenterOptions } from '#ui/cluster/model/cluster-presenter.ts';
+import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
+import { EventLog } from '#ui/cluster/model/events/event-log.ts';
+import { describeOrders } from '#ui/cluster/model/events/order-texts.ts';
+import { storeViewOf } from '#ui/cluster/model/stage-picture.ts';
+import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+import { PictureHistory } from './picture-history.ts';
 
-type Epoch = Pick<EpochRun, 'setting' | 'membership'>;
-
-interface Screen {
-  readonly self: MemberId;
-  readonly eventLogger: EventLogger;
-  readonly requestStatus: LeaderRequestStatus;
-  /** Whether this screen still gets the updates of `id`, although it is on the other side of a partition. */
-  readonly seesAcross?: (id: MemberId) => boolean;
+interface LiveClusterListener {
+  readonly onSteps: (steps: readonly TracedStep[]) => void;
+  /** Called when the descriptions of the lies have loaded. */
+  readonly onLoaded: () => void;
 }
 
 export class LiveCluster {
-  readonly tracker: ClusterTracker;
-  readonly #epoch: Epoch;
-  readonly #self: MemberId;
-  readonly #order: CausalOrderBuffer;
-  readonly #removed = new Set<MemberId>();
+  readonly eventLog: EventLog;
+  readonly commands = new CommandHistory();
+  readonly history = new PictureHistory();
+  readonly record: ClusterRecord;
+  /** Both belong to the current epoch; `null` before the first. */
+  presenter: ClusterPresenter | null = null;
+  lies: RoomLies | null = null;
+  readonly #session: ScreenSession;
+  readonly #feed: ClusterFeed;
+  readonly #viewer: Viewer;
+  readonly #options: PresenterOptions;
+  readonly #listener: LiveClusterListener;
 
-  constructor(epoch: Epoch, { self, eventLogger, requestStatus, seesAcross }: Screen) {
-    this.#epoch = epoch;
-    this.#self = self;
-    const patienceMs = causalWaitMsOf(epoch.setting.voters.length);
-    this.#order = new CausalOrderBuffer(self, patienceMs, seesAcross);
-    this.tracker = new ClusterTracker(epoch.setting, { eventLogger, requestStatus });
-  }
-
-  /** How long an update is buffered while its causal predecessors are missing, in ms. */
-  get patienceMs(): number {
-    return this.#order.patienceMs;
-  }
-
-  /** Buffers an update that arrived at `now`. Returns whether any buffered update would change the picture. */
-  receive(update: SeatUpdate, now: number): boolean {
-    const { setting, membership } = this.#epoch;
-    const { members } = membership;
-    // Accept `faults` from members without a seat too, because a watcher can inject faults on its own links.
-    const maySend =
-      update.type === 'faults' || update.from === this.#self || members.includes(update.from);
-    if (!maySend || this.#removed.has(update.from)) return false;
-    this.#order.receive(
-      sanitizeSeatUpdate(update, { protocol: protocolNamed(setting.protocol), members }),
-      now,
+  constructor(handle: JoinedRoom, listener: LiveClusterListener) {
+    const { session, bots } = handle;
+    const { clock } = session;
+    this.#session = session;
+    this.#listener = listener;
+    this.record = new ClusterRecord(handle);
+    this.#feed = new ClusterFeed(session);
+    this.#viewer = { self: session.id, name: memberNameTag };
+    this.eventLog = new EventLog(
+      () => clock.now(),
+      () => clock.wallClock() - clock.now(),
     );
-    return !this.#order.waiting.every((one) => this.tracker.isRepeated(one));
+    this.#options = {
+      eventLog: this.eventLog,
+      commands: this.commands,
+      name: memberNameTag,
+      isOurs: (id) => [session, ...bots.sessions].some((member) => member.id === id),
+      seesAcross: (id) => session.isFacilitator && session.links.isOnOtherSide(id),
+    };
+    this.#add(this.#feed.begin());
   }
 
-  /** Applies the buffered updates that can be shown at `now`, and returns their steps. `Infinity` flushes the buffer. */
-  advance(now: number, shownAt = now): readonly TracedStep[] {
-    this.#order.patienceMs = causalWaitMsOf(this.#epoch.membership.voters.length);
-    const cut = this.#order.next(now);
-    this.tracker.addCut(cut, shownAt);
-    return cut.steps;
+  /** Takes a tagged event of the session. Returns `false` if it was an update of a seat that needs no redraw. */
+  onSessionEvent(event: SessionEvent): boolean {
+    const events = this.#feed.translate(event);
+    const isNews = this.#add(events);
+    if (event.type === 'roomConfig')
+      for (const text of describeOrders(event, memberNameTag)) this.notice(text, 'room');
+    if (event.type === 'link') this.presenter?.logger.link(event.status);
+    if (event.type === 'changed') this.lies?.update(() => this.seats());
+    if (!events.some(isSeatUpdate)) return true;
+    if (isNews) this.#advance();
+    return isNews;
   }
 
-  /** Discards all that a member sent, after a facilitator removed it. Returns `false` if it was already removed. */
-  remove(id: MemberId): boolean {
-    if (this.#removed.has(id)) return false;
-    this.#removed.add(id);
-    this.#order.forget(id);
-    this.tracker.forget(id);
-    return true;
+  /** Adds a line to the list of events. */
+  notice(text: string, tone: 'room' | 'warning'): void {
+    this.#add([{ type: 'notice', text, tone }]);
   }
 
-  /** Accepts updates again from each removed member that is no longer in `removed`. */
-  readmitExcept(removed: ReadonlySet<MemberId>): void {
-    for (const id of this.#removed) {
-      if (removed.has(id)) continue;
-      this.#removed.delete(id);
-      this.tracker.seats.readmit(id);
+  /** The seats now, after all updates that can be shown. */
+  seats(): readonly SeatView[] {
+    this.#add(this.#feed.changes());
+    this.#advance();
+    if (!this.presenter) return [];
+    const links = this.#session.links.needed();
+    const seats = seatViewsOf(this.presenter.state, this.#viewer, this.eventLog.now());
+    return seats.map((seat) => ({ ...seat, link: links.get(seat.id) ?? null }));
+  }
+
+  /** The picture of `seats` without its header, which says more in a room, and the inspector's view of the lies. */
+  present(
+    seats: readonly SeatView[],
+    dock: DockedLiar,
+  ): Omit<StagePicture, 'header'> & { readonly forensics: ForensicsView | null } {
+    const { presenter, lies } = this;
+    if (presenter && lies) {
+      const picture = presenter.picture(this.#session.id, seats, lies.own(dock));
+      return { ...picture, forensics: lies.forensics(seats) };
     }
+    const store = storeViewOf(null, this.#viewer);
+    const none = { flights: [], commands: [], convictions: [], lie: null, forensics: null };
+    return { ...none, seats, store, isForked: false };
+  }
+
+  #advance(): void {
+    if (this.presenter) this.#listener.onSteps(this.presenter.advance());
+  }
+
+  /** Returns whether any of `events` changes the picture. */
+  #add(events: readonly ClusterEvent[]): boolean {
+    let isNews = false;
+    for (const event of events) {
+      if (event.type === 'epoch') this.#begin(event);
+      if (event.type === 'removed') for (const id of event.members) this.history.forget(id);
+      if (this.presenter) this.record.add(event);
+      if (this.presenter) isNews = this.presenter.add(event) || isNews;
+      else if (event.type === 'notice') this.eventLog.add(event.text, event.tone, []);
+    }
+    return isNews;
+  }
+
+  #begin(epoch: Extract<ClusterEvent, { type: 'epoch' }>): void {
+    const { id, platform } = this.#session;
+    const presenter = ClusterPresenter.after(this.presenter, epoch, this.#options);
+    presenter.proposals.persistIn(
+      platform.tabStorage,
+      `synod-proposals/${id}/${epoch.genesis.epoch}`,
+    );
+    this.presenter = presenter;
+    this.lies = new RoomLies(this.#session, presenter, this.#listener.onLoaded);
   }
 }

@@ -1,7 +1,7 @@
 /** Keeps the pictures that a screen showed, in bounded memory: all of the newest, and ever fewer of the older ones. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { MessageTotals } from '#runtime/host/message-tally.ts';
-import type { StoreView } from '#ui/cluster/model/store-view.ts';
+import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 import type { UntrustedTextFilter } from '#ui/cluster/model/untrusted/text-filter.ts';
 import type { HistoryMoment, StageHistory, StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';

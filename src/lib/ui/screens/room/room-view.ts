@@ -16,8 +16,7 @@ import type { SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts
 import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 import type { RoomFilesState } from '#runtime/room/files/room-files.ts';
-import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
-import type { SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
+import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
 import type { RecordedStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
 import type { RoomSplitView } from '#ui/screens/groups/room-split-view.ts';
@@ -68,8 +67,8 @@ export interface RoomActions extends FacilitatorActions, RoomMoveActions, Replic
   saveTranscript(): void;
   /** Looks up a step of the space–time diagram in its replica's recording, to show the replica's state at that step. */
   readonly findStep: RecordedStepFinder;
-  /** Saves recordings as a file, and resolves to those that are missing. */
-  saveRun(options: SaveRunOptions): Promise<SavedRunHeader['missing']>;
+  /** Saves the run as a file. */
+  saveRun(options: SaveRunOptions): Promise<SavedRun>;
   /** Makes these seats run the sample code instead of their files. Only a facilitator may name other people's seats. */
   readonly giveSample: (seats: readonly ReplicaId[]) => void;
   /** Tells the room whether the inspector is open. While it is, this tab gets the full trace of each replica. */

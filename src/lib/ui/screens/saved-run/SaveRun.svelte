@@ -1,7 +1,7 @@
 <script lang="ts">
-  import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
-  import type { SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
+  import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
   import { SaveRunTask } from './save-run-task.svelte.ts';
+  import SaveNowButton from './SaveNowButton.svelte';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
@@ -9,8 +9,7 @@
   interface Props {
     readonly recorded: boolean;
     readonly isFacilitator: boolean;
-    /** Saves the run, and resolves to the list of recordings that could not be included. */
-    readonly onSave: (options: SaveRunOptions) => Promise<SavedRunHeader['missing']>;
+    readonly onSave: (options: SaveRunOptions) => Promise<SavedRun>;
   }
   const { recorded, isFacilitator, onSave }: Props = $props();
 
@@ -26,8 +25,8 @@
 {#if recorded}
   <p class="small">
     <Text
-      value="Every tab records all that its replica takes in, writes and sends. A saved run can be
-      played again, step by step.
+      value="A saved run shows what this screen has shown, without what is hidden. It also has the
+      replicas’ recordings, which can be played again step by step.
       {!isFacilitator
         ? 'You save only your own replica’s recording. A facilitator can save those of all.'
         : ''}"
@@ -35,14 +34,14 @@
   </p>
   <label class="small checkable">
     <input type="checkbox" bind:checked={anonymous} disabled={saveTask.isBusy} />
-    Leave out names, values and the room’s code. The file then shows what was sent, but cannot be played
-    again.
+    Leave out names, values and the room’s code. The file can be watched, but not replayed.
   </label>
   <button type="button" onclick={press}>
     {#if saveTask.isBusy}<Text value="Cancel" />{:else}<Icon name="disk" /><Text
         value="Save this run"
       />{/if}
   </button>
+  <SaveNowButton task={saveTask} />
   <p class="small number" role="status"><Text value={saveTask.text} /></p>
 {:else}
   <p class="small">The facilitator has switched off recording. Nothing is kept.</p>

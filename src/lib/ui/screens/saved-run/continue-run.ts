@@ -17,7 +17,7 @@ import type { Bytes } from '#runtime/mesh/framing.ts';
 import { clusterSetup, scenarioOf } from '#ui/screens/alone/scenarios.ts';
 import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
-import { readRecordingLines } from './play-saved-run.ts';
+import { readRecordingLines } from '#runtime/replay/recording-lines.ts';
 
 /** How far past the chosen moment we search for the arrival of messages in flight, in ms. */
 const flightMsMax = 5_000;

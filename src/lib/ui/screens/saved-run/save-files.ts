@@ -1,8 +1,13 @@
 /** Downloads a room's signed transcript or its recorded run as a file. */
-import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
-import { buildSavedRun, type SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
+import {
+  buildSavedRun,
+  type SavedRun,
+  type SaveRunOptions,
+} from '#runtime/room/recording/saved-run.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
+import type { ClusterRecord } from '#runtime/cluster/cluster-record.ts';
+import { RecordExport } from './record-export.ts';
 
 /** Saves what was signed in this epoch, for `npm run synod -- verify`. Does nothing if the protocol signs nothing. */
 export async function saveTranscript({
@@ -17,13 +22,22 @@ export async function saveTranscript({
   downloadFile(file, `synod-${code}-epoch-${epoch}.ndjson`);
 }
 
-/** Saves recordings for the page *Rooms* and for `npm run synod -- replay`. Resolves to those that are missing. */
-export async function saveRun(
-  session: ScreenSession,
+/** What a screen gives for its saved run. */
+export interface RunSource {
+  readonly session: ScreenSession;
+  readonly cluster: { readonly record: ClusterRecord };
+}
+
+export const savedRunOf = (
+  { session, cluster }: RunSource,
   options: SaveRunOptions,
-): Promise<SavedRunHeader['missing']> {
-  const { file, missing } = await buildSavedRun(session, options);
-  const name = `synod-${options.anonymous ? 'anonymous' : session.code}.run.gz`;
-  downloadFile(new Blob([file], { type: 'application/gzip' }), name);
-  return missing;
+): Promise<SavedRun> =>
+  buildSavedRun(session, new RecordExport(cluster.record, session.moderation), options);
+
+/** Saves the run for the page *Rooms* and for `npm run synod -- replay`. */
+export async function saveRun(source: RunSource, options: SaveRunOptions): Promise<SavedRun> {
+  const run = await savedRunOf(source, options);
+  const name = `synod-${options.anonymous ? 'anonymous' : source.session.code}.run.gz`;
+  downloadFile(new Blob([run.file], { type: 'application/gzip' }), name);
+  return run;
 }

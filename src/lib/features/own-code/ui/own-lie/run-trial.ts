@@ -14,8 +14,11 @@ import {
   type LieCall,
 } from '#runtime/lie/comparison.ts';
 import { ownLieKind } from '#runtime/lie/own-lie.ts';
-import type { TimelineFrame } from '#ui/screens/alone/timeline-frame.ts';
-import { inFlightMessagesAt, simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
+import {
+  inFlightMessagesAt,
+  machineViewsOf,
+  simulatedPicture,
+} from '#ui/screens/alone/simulated-picture.ts';
 import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
 import type { HistoryMoment } from '#ui/cluster/time/stage-history.ts';
 import { StatementLog } from './statement-log.ts';
@@ -26,6 +29,7 @@ import type {
   LieTrialInput,
   MessageTypeSamples,
 } from './trial-types.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
 /** The most events in a trial. The limit is needed because two liars can amplify each other's messages. */
 const eventsMax = 60_000;
@@ -162,17 +166,15 @@ function momentsOf(timeline: SimulationTimeline): HistoryMoment[] {
   const { genesis, observer, frames } = timeline;
   const cast = { genesis, name: observer.name, self: null };
   return frames.map((frame) => {
-    const picture = simulatedPicture(withActiveLiars(frame), cast);
+    const picture = simulatedPicture(frame, cast, machineViewsOf(frame, cast).map(withActiveLiar));
     const flights = inFlightMessagesAt(timeline, frame.at, 1);
     return { at: frame.at, picture: { ...picture, flights }, sent: 0 };
   });
 }
 
 /** Hides a replica's liar mark until it has sent something that an honest replica would not have sent. */
-function withActiveLiars(frame: TimelineFrame): TimelineFrame {
-  const replicas = frame.replicas.map((one) => (one.lies.length > 0 ? one : { ...one, lying: [] }));
-  return { ...frame, replicas };
-}
+const withActiveLiar = (seat: SeatView): SeatView =>
+  seat.liar === 'declared' && !seat.hasLied ? { ...seat, liar: null } : seat;
 
 function eventsOf(timeline: SimulationTimeline, moments: readonly HistoryMoment[]) {
   const { frames, observer, harness, simulation } = timeline;
@@ -183,9 +185,10 @@ function eventsOf(timeline: SimulationTimeline, moments: readonly HistoryMoment[
         convictions.set(accused, { at, text: `${name} signed ${title}.` });
     }
   }
-  const forked = frames.find(({ fork }) => fork);
-  const names = forked?.fork?.sides.map(({ replica }) => observer.name(replica)) ?? [];
-  const text = `${names.join(' and ')} have decided ${forked?.fork?.what} differently.`;
+  const forked = frames.find(({ cluster }) => cluster.fork);
+  const fork = forked?.cluster.fork;
+  const names = fork?.sides.map(({ replica }) => observer.name(replica)) ?? [];
+  const text = `${names.join(' and ')} have decided ${fork?.what} differently.`;
   // If a BFT log protocol has more liars than it tolerates, its invariants do not apply. Only a proved fork counts
   // then.
   const { accountability, instances } = harness.protocol;

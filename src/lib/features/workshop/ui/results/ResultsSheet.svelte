@@ -3,6 +3,7 @@
   import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import SaveNowButton from '#ui/screens/saved-run/SaveNowButton.svelte';
   import { SaveRunTask } from '#ui/screens/saved-run/save-run-task.svelte.ts';
   import { numberedQuestions } from './csv.ts';
   import { voterNameLookup, saveResultsCsv, saveWorkshop, type WorkshopResults } from './save.ts';
@@ -84,6 +85,7 @@
     <button type="button" disabled={records.length === 0} onclick={saveFile}>
       <Text value={saving.isBusy ? 'Cancel' : 'Save the workshop'} />
     </button>
+    <SaveNowButton task={saving} />
   </section>
 </Sheet>
 

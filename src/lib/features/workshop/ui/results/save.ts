@@ -4,8 +4,7 @@ import type { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import type { LessonRecord } from '#features/workshop/lessons/messages.ts';
 import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
-import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
-import type { SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
+import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
 import { csvByPerson, csvByQuestion } from './csv.ts';
 import { renderScenes } from './render-scenes.ts';
@@ -39,18 +38,18 @@ export function saveResultsCsv(
 }
 
 /**
- * Downloads the workshop as one web page with the members' recordings, and returns which recordings are missing. The
+ * Downloads the workshop as one web page with its saved run, and returns that run. The
  * mentions in `records` must already be replaced by names.
  */
 export async function saveWorkshop(
   { room, saveRun }: WorkshopRoom,
   records: readonly LessonRecord[],
-  progress: Pick<SaveRunOptions, 'onProgress' | 'signal'>,
-): Promise<SavedRunHeader['missing']> {
+  progress: Omit<SaveRunOptions, 'anonymous'>,
+): Promise<SavedRun | null> {
   const run = room.roomConfig?.recorded ? await saveRun({ ...progress, anonymous: false }) : null;
   const scenes = records.flatMap(({ results }) => results.flatMap(({ scene }) => scene ?? []));
   const site = location.origin + location.pathname;
   const page = workshopPageHtml(records, site, run?.file ?? null, renderScenes(scenes));
   downloadFile(new Blob([page], { type: 'text/html' }), `synod-${room.code}-workshop.html`);
-  return run?.missing ?? [];
+  return run;
 }

@@ -7,7 +7,7 @@ import {
   storeErrors,
 } from '#protocols/shared/contract/service/commands.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
-import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
+import type { CommandAnswer } from '#runtime/cluster/cluster-events.ts';
 import { markCommandVerbatim } from '../untrusted/mark-verbatim.ts';
 import { describeCommandError, leavesOutcomeOpen } from './command-error-text.ts';
 
@@ -54,7 +54,7 @@ function stateOf(result: Result): CommandHistoryEntry['state'] {
 }
 
 /** How a read was served, and whether the answer came before the commit. */
-function servedText(command: ClientCommand, { served, tentative, index }: SettledCommand): string {
+function servedText(command: ClientCommand, { served, tentative, index }: CommandAnswer): string {
   const read = command.op === 'get' ? command.read : null;
   if (read !== null && served === 'log' && index === 0) return 'without a log: may be out of date';
   const tooFew = read === 'quorum' && served === 'log';
@@ -70,7 +70,7 @@ export class CommandHistory {
   readonly #waiting = new Map<number, { readonly line: number; readonly command: ClientCommand }>();
   #nextLine = 1;
   /** Answers whose commits are not on the screen yet, and when each came. */
-  #early: readonly (readonly [SettledCommand, number])[] = [];
+  #early: readonly (readonly [CommandAnswer, number])[] = [];
 
   get lines(): readonly CommandHistoryEntry[] {
     return this.#lines;
@@ -88,7 +88,7 @@ export class CommandHistory {
   }
 
   /** Buffers an answer that arrived at `now` (in ms) until `settle` shows it. */
-  answered(answer: SettledCommand, now: number): void {
+  answered(answer: CommandAnswer, now: number): void {
     this.#early = [...this.#early, [answer, now]];
   }
 
@@ -97,14 +97,14 @@ export class CommandHistory {
    * answer before the screen shows the commit. No answer waits for longer than `patienceMs`.
    */
   settle(committed: number, now: number, patienceMs: number): void {
-    const isEarly = ([{ index, tentative }, cameAt]: readonly [SettledCommand, number]): boolean =>
+    const isEarly = ([{ index, tentative }, cameAt]: readonly [CommandAnswer, number]): boolean =>
       index > committed && !tentative && now - cameAt < patienceMs;
     for (const early of this.#early) if (!isEarly(early)) this.settled(early[0]);
     this.#early = this.#early.filter(isEarly);
   }
 
   /** Shows an answer at once, and returns its line. */
-  settled(answer: SettledCommand): CommandHistoryEntry | undefined {
+  settled(answer: CommandAnswer): CommandHistoryEntry | undefined {
     const { id, index, result, latencyMs } = answer;
     const sent = this.#waiting.get(id);
     if (!sent) return;

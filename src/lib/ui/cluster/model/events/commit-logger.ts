@@ -66,7 +66,8 @@ export class CommitLogger {
       }
     }
     for (const { update } of terms.countsCommands ? updates : []) {
-      if (update.type === 'steps') this.#reach(update.from, update.batch.summary.commitIndex);
+      if (update.type === 'steps' && update.batch.summary)
+        this.#reach(update.from, update.batch.summary.commitIndex);
     }
     const seats = [...this.#seats.values()];
     const upTo = highestCorroboratedNumber(seats, (seat) => seat.upTo) ?? 0;

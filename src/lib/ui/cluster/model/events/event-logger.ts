@@ -1,17 +1,13 @@
-/** Turns the events of a session into lines of the event log. */
+/** Turns the events of one epoch into lines of the event log. */
 import { isAccurateClock } from '#protocols/shared/contract/device-clock.ts';
 import type { Tone } from '#protocols/shared/contract/display/events.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { localPaceOf, timingOf } from '#protocols/shared/contract/timing.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import { type Door, type SignedPolicy, policySignerOf } from '#signaling/rules/signed-policy.ts';
 import { otherPartitionSide, type PartitionSides } from '#runtime/room/config/room-config.ts';
-import type { EpochLoss } from '#runtime/room/config/concurrent-epochs.ts';
-import type { RoomConfigUpdate } from '#runtime/room/config/config-store.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { ConsistentCut } from '#runtime/cluster/causal-order.ts';
@@ -22,7 +18,6 @@ import {
   type ReportedFork,
 } from '#runtime/room/accountability/fork-detector.ts';
 import type { ReplicaCondition } from '#runtime/cluster/seat-view.ts';
-import type { SeatTracker } from '#runtime/cluster/seat-tracker.ts';
 import { CommitLogger } from './commit-logger.ts';
 import type { EventLog } from './event-log.ts';
 import { ReplicaNoteLogger } from './replica-note-logger.ts';
@@ -31,6 +26,7 @@ import { isCorroborated, trustedClaimSource } from '#runtime/room/corroboration.
 import { linkPathLabels } from '../link-text.ts';
 import { describeClockChange, describeDiskChange } from '../seat-text.ts';
 import { describeLagChange } from '../slowness-text.ts';
+import type { SeatState } from '#runtime/cluster/seat-tracker.ts';
 
 /** After logging a change of a replica's link delay or loss, further changes are skipped for this long, in ms. */
 const oneChangeMs = 1_000;
@@ -47,32 +43,17 @@ const conditions: Readonly<Record<ReplicaCondition, string | null>> = {
   unknown: null,
 };
 
-type SeatState = Pick<SeatTracker, 'condition' | 'lag' | 'settings'>;
-
-const lossTexts: Readonly<Record<EpochLoss | 'orders', string>> = {
-  orders:
-    'Two facilitators gave orders without hearing each other, and yours were undone. Check the lock and the list of people.',
-  undone:
-    'Two facilitators gave orders without hearing each other, and a change of the cluster was undone. What was written since that change may be lost.',
-  emptied:
-    'A facilitator has started an empty cluster. What was written in the cluster before it is gone.',
-};
-
-const entryLabels: Readonly<Record<Door['entry'], string>> = {
-  open: 'unlocked the room',
-  approval: 'now approves each newcomer',
-  locked: 'locked the room',
-};
+type SeatChange = Pick<SeatState, 'condition' | 'lag' | 'settings'>;
 
 export class EventLogger {
   readonly sources: EventSources;
   readonly #eventLog: EventLog;
   readonly #name: (id: ReplicaId) => string;
-  /** The loggers for protocol notes and for commits. Both are replaced when a new epoch begins. */
-  #notes: ReplicaNoteLogger;
-  #commits: CommitLogger;
+  /** The loggers for protocol notes and for commits. */
+  readonly #notes: ReplicaNoteLogger;
+  readonly #commits: CommitLogger;
   /** The facilitator's partition. It is logged as one line, so the links that it cuts are not logged separately. */
-  #partition: PartitionSides | null = null;
+  partition: PartitionSides | null = null;
   readonly #delayLoggedAt = new Map<ReplicaId, number>();
 
   /** @param claimSource says how far a member's reports are trusted. By default all are, as in simulations and replays */
@@ -94,8 +75,6 @@ export class EventLogger {
   }
 
   newEpoch(genesis: Genesis): void {
-    this.#notes = new ReplicaNoteLogger(this.#eventLog, this.sources);
-    this.#commits = new CommitLogger(this.#eventLog, this.sources.claimSource);
     const names = joinNames(genesis.roster.map(({ id }) => this.#name(id)));
     const state = genesis.carried
       ? 'It starts with the data of the cluster before.'
@@ -197,7 +176,7 @@ export class EventLogger {
   }
 
   /** Logs unusual changes of the machine, the lag and the settings of `from`, as its tab reports them. */
-  seat(from: ReplicaId, before: SeatState, after: SeatState, at: number): void {
+  seat(from: ReplicaId, before: SeatChange, after: SeatChange, at: number): void {
     const text = before.condition === after.condition ? null : conditions[after.condition];
     const tone = ['running', 'starting'].includes(after.condition) ? 'plain' : 'fault';
     if (text) this.#report(`${this.#name(from)}'s replica ${text}`, tone, [from], at);
@@ -231,7 +210,7 @@ export class EventLogger {
     const healed = cut(before).filter((peer) => !cut(after).includes(peer)) as ReplicaId[];
     const who = this.#name(from);
     const names = (ids: readonly ReplicaId[]): string => joinNames(ids.map(this.#name));
-    if (cutNow.some((peer) => !otherPartitionSide(this.#partition, from).includes(peer))) {
+    if (cutNow.some((peer) => !otherPartitionSide(this.partition, from).includes(peer))) {
       this.#report(`${who} cuts the link to ${names(cutNow)}`, 'fault', [from, ...cutNow], at);
     }
     if (healed.length > 0) {
@@ -262,52 +241,5 @@ export class EventLogger {
     }
     const how = path === null ? '' : ` ${linkPathLabels[path]}`;
     if (state === 'up') this.#eventLog.add(`Linked with ${name}${how}`, 'plain', [peer]);
-  }
-
-  /** Logs that a cluster's data or this facilitator's orders were lost, and returns the logged text. */
-  reportLoss(loss: keyof typeof lossTexts): string {
-    this.#eventLog.add(lossTexts[loss], 'warning', []);
-    return lossTexts[loss];
-  }
-
-  roomConfig({ before, roomConfig: after, policy, policyBefore }: RoomConfigUpdate): void {
-    const log = (text: string): void => {
-      this.#eventLog.add(`${this.#name(policySignerOf(policy))} ${text}`, 'room', []);
-    };
-    if (after.frozen && !before?.frozen) log('froze the room: all clocks stand still');
-    if (after.byHand && !before?.byHand) log('handed time to the people: they take each step');
-    if (after.frozen && !after.byHand && before?.byHand) log('took time back');
-    if (!after.frozen && before?.frozen) log('let time go on');
-    if (before && after.heals !== before.heals) log('healed all links, clocks and disks');
-    else if (
-      before?.partition &&
-      !after.partition &&
-      before.genesis?.genesis.epoch === after.genesis?.genesis.epoch
-    )
-      log('healed the partition');
-    this.#partition = after.partition;
-    if (before && after.partition && after.partition.join('|') !== before.partition?.join('|')) {
-      const sides = after.partition.map((side) => joinNames(side.map(this.#name)));
-      log(`cut the network in two: ${sides.join(' | ')}`);
-    }
-    const { heartbeatTicks } = timingOf(localPaceOf(after.profile));
-    if (before && timingOf(localPaceOf(before.profile)).heartbeatTicks !== heartbeatTicks) {
-      log(`set the timeouts: heartbeat ${heartbeatTicks} ms`);
-    }
-    if (policyBefore) for (const text of this.#rightsChanged(policyBefore, policy)) log(text);
-  }
-
-  /** Describes the changes between two policies: who may enter, removed guests, and deputies. */
-  #rightsChanged(before: SignedPolicy, after: SignedPolicy): readonly string[] {
-    const added = (old: readonly ReplicaId[], now: readonly ReplicaId[]): string[] =>
-      now.filter((id) => !old.includes(id)).map((id) => this.#name(id));
-    const { entry, removed } = after.door;
-    const { deputies } = after.delegation;
-    return [
-      ...(entry === before.door.entry ? [] : [entryLabels[entry]]),
-      ...added(before.door.removed, removed).map(() => 'removed a guest'),
-      ...added(before.delegation.deputies, deputies).map((name) => `made ${name} a deputy`),
-      ...added(deputies, before.delegation.deputies).map((name) => `made ${name} a guest again`),
-    ];
   }
 }

@@ -17,13 +17,11 @@ import { formatMessage } from '#runtime/tab/message-description.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { FaultDeclaration } from '#runtime/room/messages.ts';
 import { proposalKey, type ProposalReports } from './proposal-index.ts';
+import type { Viewer } from '#runtime/cluster/seat-views.ts';
 
 /** An epoch as one member sees it: in a room, in a saved run or in a simulated cluster. */
-export interface EvidenceContext {
+export interface EvidenceContext extends Viewer {
   readonly genesis: Pick<Genesis, 'protocol' | 'roster' | 'switches'>;
-  /** The member that owns this screen; `null` if the screen belongs to no member. */
-  readonly self: MemberId | null;
-  readonly name: (id: MemberId) => string;
 }
 
 export interface SignedStatementView {

@@ -44,8 +44,9 @@ export class LeaderRequestStatus {
       ({ update }) => update.type === 'steps' && update.from === open?.requester,
     )?.update;
     // Also check the replica's log: if it was cut off, it emitted no note about the request's outcome.
-    if (open && update?.type === 'steps' && isCommitted(open.operation, update.batch.summary)) {
-      this.text = `${joinNames(update.batch.summary.configuration.voters.map(this.#name))} vote now`;
+    const summary = update?.type === 'steps' && update.batch.summary;
+    if (open && summary && isCommitted(open.operation, summary)) {
+      this.text = `${joinNames(summary.configuration.voters.map(this.#name))} vote now`;
       this.#open = null;
     }
   }

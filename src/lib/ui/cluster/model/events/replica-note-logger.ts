@@ -48,7 +48,8 @@ export class ReplicaNoteLogger {
       }
     }
     for (const { update } of updates) {
-      if (update.type === 'steps') this.#summaries.set(update.from, update.batch.summary);
+      if (update.type === 'steps' && update.batch.summary)
+        this.#summaries.set(update.from, update.batch.summary);
     }
     if (updates.length + steps.length === 0) return;
     for (const [key, claim] of this.#claims) {

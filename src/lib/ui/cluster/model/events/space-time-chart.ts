@@ -112,7 +112,8 @@ export class SpaceTimeChart {
   addCut(cut: ConsistentCut): void {
     for (const step of cut.steps) this.#add(step);
     for (const { update, heardAt } of cut.updates) {
-      if (update.type === 'steps') this.#column(update.from).era = update.batch.summary.term;
+      if (update.type === 'steps' && update.batch.summary)
+        this.#column(update.from).era = update.batch.summary.term;
       if (update.type === 'machine') this.become(update.from, update.report.condition, heardAt);
     }
     this.#forget();

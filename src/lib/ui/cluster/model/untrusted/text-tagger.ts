@@ -66,6 +66,8 @@ export class UntrustedTextTagger {
     if (event.type === 'store') return this.#store(event);
     if (event.type === 'settled')
       return { ...event, result: this.data(resultSchema, event.result, id) };
+    if (event.type === 'sent')
+      return { ...event, command: this.data(commandSchema, event.command, id, id) };
     if (event.type !== 'steps') return event;
     if (!run) throw new Error('a trace came without an epoch');
     const schema = traceSchemaOf(run.setting.protocol);

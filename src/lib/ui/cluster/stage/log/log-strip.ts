@@ -14,7 +14,6 @@ import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { sanitizeInline, joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { isCorroborated } from '#runtime/room/corroboration.ts';
-import { hasTooManyLiars } from '#ui/cluster/headline/claims.ts';
 import type { DisputedEntry } from '#ui/cluster/headline/dispute.ts';
 import { batchText, noCommandLabel } from '#ui/cluster/model/batch-text.ts';
 import { instanceRows, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
@@ -34,6 +33,7 @@ import {
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
 import { partitionSidesOf, sideNameOf } from '#ui/cluster/model/partition.ts';
 import { contentOf, logRows, type LogRow } from './log-rows.ts';
+import { hasTooManyLiars } from '#runtime/cluster/verdicts.ts';
 
 /** A command or a value that some replicas hold. */
 export interface StripVersion {

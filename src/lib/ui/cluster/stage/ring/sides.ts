@@ -3,12 +3,12 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { LinkFaultChange } from '#runtime/controls/link-fault.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
-import { isUntrusted } from '#ui/cluster/headline/claims.ts';
 import { mayVote } from '#ui/cluster/headline/reach.ts';
 import { faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import { isVotingNow, isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
+import { isUntrusted } from '#runtime/cluster/verdicts.ts';
 
 export interface RingSide {
   /** The seats of this side, in the order of the roster. */

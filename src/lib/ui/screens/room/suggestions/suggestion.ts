@@ -6,12 +6,13 @@ import { protocolNamed } from '#protocols/registry.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { hasReplicaSettings, type FaultAction } from '#runtime/controls/actions.ts';
 import { offeredWords, putLunch } from '#runtime/controls/sample-commands.ts';
-import { harmIn, leadershipOf } from '#ui/cluster/headline/claims.ts';
+import { leadershipOf } from '#ui/cluster/headline/claims.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import { lastWriteOf } from '#ui/cluster/model/faces.ts';
 import { suggestedPartition } from '#ui/cluster/model/partition.ts';
 import { isLeading, isSeatAlive, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { RoomActions, RoomView } from '../room-view.ts';
+import { harmIn } from '#runtime/cluster/verdicts.ts';
 
 /** What a visitor can have seen: `fork` is the harm of a lie without signatures, and `conviction` the proof of one. */
 export const demoExperiments = [

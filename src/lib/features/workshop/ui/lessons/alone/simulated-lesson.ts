@@ -282,10 +282,10 @@ export class SimulatedLesson {
       voters: new Set([voter]),
       areVotersKnown: true,
       present: this.participants.map(({ id }) => id),
-      convicted: last.convictions.map(({ accused }) => accused as MemberId),
+      convicted: last.cluster.convictions.map(({ accused }) => accused as MemberId),
       wiped: [],
       isScenarioPlaying: this.#planned.length > 0,
-      isForked: last.fork !== null,
+      isForked: last.cluster.fork !== null,
       board: this.application?.board?.(),
       now,
     };

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import SaveNowButton from '#ui/screens/saved-run/SaveNowButton.svelte';
   import { SaveRunTask } from '#ui/screens/saved-run/save-run-task.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
@@ -43,6 +44,7 @@
         <button class="primary" type="button" onclick={press}>
           <Text value={saving.isBusy ? 'Cancel' : 'Save the workshop'} />
         </button>
+        <SaveNowButton task={saving} />
       </div>
     {/if}
   {/snippet}

@@ -4,18 +4,14 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
 import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
-import type { SeatUpdate } from '#runtime/cluster/causal-order.ts';
-import { ClusterTracker } from '#ui/cluster/model/cluster-tracker.ts';
-import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
-import { EventLog } from '#ui/cluster/model/events/event-log.ts';
-import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import { testMemberId } from './fixtures.ts';
-import { traceBatchOf, singleBatchCut } from './trace-fixtures.ts';
+import { traceBatchOf } from './trace-fixtures.ts';
+import type { SeatUpdate } from '#runtime/cluster/cluster-events.ts';
+import { presenterFixture } from './presenter-fixture.ts';
 
 const ana = testMemberId(0);
 const ben = testMemberId(1);
 const eva = testMemberId(2);
-const name = (): string => '?';
 const appendEntries = (heavy: boolean): MessageSummary => {
   return { name: 'AppendEntries', term: 1, shape: 'request', heavy };
 };
@@ -39,42 +35,46 @@ const reports = (condition: 'running' | 'crashed'): SeatUpdate => {
   return { type: 'machine', from: ana, report: { ...report, ...noReplicaSettings, lag: null } };
 };
 
-let tracker: ClusterTracker;
+let now = 0;
+let presenter;
 beforeEach(() => {
-  const requestStatus = new LeaderRequestStatus(() => false, name);
   const setting = { protocol: 'raft', timing: profiles.wifi, voters: [ana, ben, eva] } as const;
-  tracker = new ClusterTracker(setting, {
-    eventLogger: new EventLogger(new EventLog(), name),
-    requestStatus,
-  });
+  now = 0;
+  ({ presenter } = presenterFixture(setting, null, () => now));
 });
+
+/** Shows `update`, and returns whether it needed a redraw. */
+function show(update: SeatUpdate): boolean {
+  const isNews = presenter.add(update);
+  presenter.advance();
+  return isNews;
+}
+const flights = () => presenter.picture(null, []).flights;
 
 describe('updates that only confirm the picture', () => {
   test('are heartbeats and the usual reports', () => {
-    tracker.addCut(singleBatchCut(ana, traceBatchOf()), 0);
-    expect(tracker.isRepeated(steps(sends(false)))).toBe(true);
-    expect(tracker.isRepeated(reports('running'))).toBe(true);
+    show(steps());
+    expect([steps(sends(false)), reports('running')].map(show)).toEqual([false, false]);
   });
 
   test('are not the first trace of a replica, entries, notes and a crash', () => {
-    expect(tracker.isRepeated(steps())).toBe(false);
-    tracker.addCut(singleBatchCut(ana, traceBatchOf()), 0);
-    expect(tracker.isRepeated(steps(sends(false), sends(true)))).toBe(false);
-    expect(tracker.isRepeated(steps(step({ type: 'note', note: {} })))).toBe(false);
-    expect(tracker.isRepeated(reports('crashed'))).toBe(false);
+    const note = step({ type: 'note', note: { note: 'electionStarted', term: 1 } });
+    const updates = [steps(), steps(sends(false), sends(true)), steps(note), reports('crashed')];
+    expect(updates.map(show)).toEqual([true, true, true, true]);
   });
 });
 
 describe('without real flight times', () => {
   test('equal messages that start together are one dot', () => {
-    tracker.addCut(singleBatchCut(ana, traceBatchOf({ events: [sends(true), sends(true)] })), 0);
-    expect(tracker.flights.at(0).map(({ to }) => to)).toEqual([ben, eva]);
+    show(steps(sends(true), sends(true)));
+    expect(flights().map(({ to }) => to)).toEqual([ben, eva]);
   });
 
   test('heartbeats are shown for one second in eight', () => {
-    const dots = [500, 1_500, 4_500, 7_500, 8_500].map((now) => {
-      tracker.addCut(singleBatchCut(ana, traceBatchOf({ events: [sends(false)] })), now);
-      return tracker.flights.at(now).length;
+    const dots = [500, 1_500, 4_500, 7_500, 8_500].map((at) => {
+      now = at;
+      show(steps(sends(false)));
+      return flights().length;
     });
     expect(dots).toEqual([2, 0, 0, 0, 2]);
   });

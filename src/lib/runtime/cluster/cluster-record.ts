@@ -1,0 +1,192 @@
+/**
+ * Keeps the events of one member's cluster in its seat's database, so that they outlast a reload. The record is a ring
+ * of compressed pieces: a new one replaces the oldest. Each piece also restates the facts that held at its start, so a
+ * record can begin at any piece.
+ */
+import { gunzipSync, gzipSync, strFromU8, strToU8 } from 'fflate';
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
+import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
+import {
+  MemberStorage,
+  type DiskValue,
+  type TabValue,
+} from '#runtime/room/seats/member-storage.ts';
+import { factKeyOf, type ClusterEvent } from './cluster-events.ts';
+import type { RecordedEvent } from './record-format.ts';
+
+const { piecesMax, pieceBytes, flushMs } = inputBudgets.record;
+/** New events are compressed at the latest when they have so many characters. */
+const pendingCharactersMax = 262_144;
+
+/** `restated` and each of `parts` is a JSON array of recorded events, compressed and in base64. */
+const pieceSchema = v.object({
+  number: integerSchema,
+  /** Whether the events go on from the piece before. A reload, for example, lies between two pieces. */
+  isContinued: v.boolean(),
+  restated: v.string(),
+  parts: v.array(v.string()),
+});
+type Piece = v.InferOutput<typeof pieceSchema>;
+
+export interface RecordPart {
+  readonly events: readonly RecordedEvent<ClusterEvent>[];
+  /** Whether events before these are missing. */
+  readonly isAfterGap: boolean;
+  /** How much of the record has been read, from 0 to 1. */
+  readonly share: number;
+}
+
+const pack = (events: readonly string[]): string =>
+  btoa(strFromU8(gzipSync(strToU8(`[${events.join()}]`), { level: 1, mtime: 0 }), true));
+
+const unpack = (text: string): RecordPart['events'] =>
+  JSON.parse(strFromU8(gunzipSync(strToU8(atob(text), true)))) as RecordPart['events'];
+
+export class ClusterRecord {
+  readonly #session: ScreenSession;
+  readonly #storage: MemberStorage;
+  /** The number of the newest piece on the disk. */
+  readonly #last: DiskValue<number>;
+  /** The newest piece of a page that was closing, because its last write to the disk may not have ended. */
+  readonly #unwritten: TabValue<Piece | null>;
+  readonly #opened: Promise<void>;
+  readonly #stopListening: () => void;
+  /** The events whose facts still hold, oldest first. */
+  readonly #facts = new Map<string, ClusterEvent>();
+  /** The number of the newest piece, or -1; `null` until the disk has answered. */
+  #number: number | null = null;
+  #piece: Piece | null = null;
+  /** The facts at the start of the next piece, and the events that are not in a piece yet, as JSON. */
+  #restated: readonly string[] = [];
+  #pending: string[] = [];
+  #pendingCharacters = 0;
+  #flushedAt: number;
+  #isContinued = false;
+  #isOn = true;
+
+  constructor({ session, seat }: Pick<JoinedRoom, 'session' | 'seat'>) {
+    const { platform, code, clock } = session;
+    this.#session = session;
+    this.#storage = new MemberStorage({ platform, seat, code });
+    this.#last = this.#storage.onDisk('record-end', integerSchema);
+    this.#unwritten = this.#storage.inTab('record-end', v.nullable(pieceSchema));
+    this.#flushedAt = clock.now();
+    this.#opened = this.#open();
+    this.#stopListening = platform.onTabEvent(({ type }) => {
+      if (type !== 'hidden' && type !== 'pagehide') return;
+      const piece = this.#flush();
+      if (piece && type === 'pagehide') this.#unwritten.save(piece);
+    });
+  }
+
+  close(): void {
+    this.#stopListening();
+    this.#flush();
+  }
+
+  add(event: ClusterEvent): void {
+    const { clock, roomConfig } = this.#session;
+    const isOn = roomConfig?.recorded ?? true;
+    if (isOn && !this.#isOn) this.#restate();
+    if (!isOn && this.#isOn) this.#erase();
+    this.#isOn = isOn;
+    if (event.type === 'epoch') this.#facts.clear();
+    const key = factKeyOf(event);
+    if (key !== null) {
+      this.#facts.delete(key);
+      this.#facts.set(key, event);
+    }
+    if (!isOn) return;
+    const text = this.#textOf(event);
+    this.#pending.push(text);
+    this.#pendingCharacters += text.length;
+    const isDue = clock.now() - this.#flushedAt >= flushMs;
+    if (isDue || this.#pendingCharacters >= pendingCharactersMax) this.#flush();
+  }
+
+  /** Yields all that is kept up to now, oldest first. */
+  async *read(): AsyncGenerator<RecordPart> {
+    await this.#opened;
+    const newest = this.#flush() ?? this.#piece;
+    const numbers = this.#keptNumbers();
+    let before = -1;
+    for (const [i, number] of numbers.entries()) {
+      const piece = number === newest?.number ? newest : await this.#slot(number).load();
+      if (piece?.number !== number) continue;
+      const isJoined = number === before + 1 && piece.isContinued;
+      const parts = isJoined ? piece.parts : [piece.restated, ...piece.parts];
+      before = number;
+      for (const [k, part] of parts.entries()) {
+        const isAfterGap = k === 0 && !isJoined && number > 0;
+        yield { events: unpack(part), isAfterGap, share: (i + k / parts.length) / numbers.length };
+      }
+    }
+  }
+
+  async #open(): Promise<void> {
+    const unwritten = this.#unwritten.load();
+    if (unwritten) void this.#slot(unwritten.number).save(unwritten);
+    this.#unwritten.save(null);
+    this.#number = Math.max((await this.#last.load()) ?? -1, unwritten?.number ?? -1);
+    if (unwritten) void this.#last.save(this.#number);
+  }
+
+  /** Moves the pending events to the newest piece, and returns that piece; `null` if there were none. */
+  #flush(): Piece | null {
+    if (this.#number === null || this.#pending.length === 0) return null;
+    if (!this.#piece) void this.#last.save(++this.#number);
+    const { restated = pack(this.#restated), parts = [] } = this.#piece ?? {};
+    const piece = {
+      number: this.#number,
+      isContinued: this.#isContinued,
+      restated,
+      parts: [...parts, pack(this.#pending)],
+    };
+    void this.#slot(piece.number).save(piece);
+    this.#piece = piece;
+    this.#pending = [];
+    this.#pendingCharacters = 0;
+    this.#flushedAt = this.#session.clock.now();
+    // Base64 has four characters for three bytes.
+    if (3 * piece.parts.reduce((sum, { length }) => sum + length, 0) < 4 * pieceBytes) return piece;
+    this.#piece = null;
+    this.#isContinued = true;
+    this.#restate();
+    return piece;
+  }
+
+  #restate(): void {
+    this.#restated = [...this.#facts.values()].map((event) =>
+      this.#textOf(
+        event.type === 'steps' ? { ...event, batch: { ...event.batch, events: [] } } : event,
+      ),
+    );
+  }
+
+  /** Deletes everything, because the facilitator has switched recording off. */
+  #erase(): void {
+    this.#piece = null;
+    this.#pending = [];
+    this.#pendingCharacters = 0;
+    this.#isContinued = false;
+    void this.#opened.then(() => {
+      for (const number of this.#keptNumbers()) void this.#slot(number).save(null);
+    });
+  }
+
+  #textOf(event: ClusterEvent): string {
+    return JSON.stringify({ at: this.#session.clock.wallClock(), event });
+  }
+
+  #keptNumbers(): readonly number[] {
+    const end = (this.#number ?? -1) + 1;
+    const length = Math.min(end, piecesMax);
+    return Array.from({ length }, (_, i) => end - length + i);
+  }
+
+  #slot(number: number): DiskValue<Piece | null> {
+    return this.#storage.onDisk(`record-${number % piecesMax}`, v.nullable(pieceSchema));
+  }
+}

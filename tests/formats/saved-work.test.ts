@@ -1,15 +1,13 @@
 /**
- * Students' code and lecturers' agendas open in every later version. Synod wrote `saved-work.json`: add to it, but never
- * change it. The files in `features/own-code/judge/files` and the lies in `runtime/lie/solutions.ts` show that such code
- * still runs.
+ * Students' code, lecturers' agendas and the entries of local storage open in every later release. The files in
+ * `features/own-code/judge/files` and the lies in `runtime/lie/solutions.ts` show that such code still runs.
  */
-import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { browserStorage } from '#runtime/platform/site-data.ts';
 import { parseCodeLink } from '#features/own-code/judge/code-link.ts';
 import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
 import { studentDraft } from '#features/own-code/ui/own-file/student-draft.ts';
-import { parseLieAddress } from '#features/own-code/ui/own-lie/lie-link.ts';
+import { lieDraftName, parseLieAddress } from '#features/own-code/ui/own-lie/lie-link.ts';
 import {
   groupPlanOf,
   unknownItemProblem,
@@ -19,6 +17,17 @@ import {
   parseAgendaLink,
 } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
 import { storedAgendas } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
+import { Homework } from '#features/workshop/ui/agenda/homework/homework.svelte.ts';
+import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
+import { loadLostDisks } from '#runtime/room/seats/lost-disk.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
+import { indexedSeats } from '#runtime/tab/storage/seat-index.ts';
+import { SuggestionTracker } from '#ui/screens/room/suggestions/suggestion-tracker.ts';
+import { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
+import { lastUsedName } from '#ui/screens/entry/last-used-name.ts';
+import { SimulatedRoom } from '../room-simulation/simulated-room.ts';
+import { waitFor } from '../room-simulation/stories/helpers/story.ts';
+import { readJsonFixture } from './releases.ts';
 
 interface SavedWork {
   readonly codeLink: string;
@@ -31,7 +40,7 @@ interface SavedWork {
   readonly notes: Readonly<Record<string, string>>;
 }
 
-const saved = JSON.parse(readFileSync('tests/formats/saved-work.json', 'utf8')) as SavedWork;
+const saved = readJsonFixture<SavedWork>('0.6.0/saved-work.json');
 const raft = 'function onTimer(name: string) {}\n';
 const lie = 'function lie(to: Id, message: Message): Message[] {\n  return [];\n}\n';
 
@@ -47,8 +56,13 @@ test('the draft of a Raft opens with its earlier texts and its passed stages', (
   expect(new CodeDraft('raft', '').earlier).toMatchObject([{ source: '// first try\n' }]);
 });
 
-test('the draft of a lie opens', () => {
-  expect(new CodeDraft('lie-pbft', '').source).toBe(lie);
+test('the drafts of lies open with their earlier texts and their passed challenges, and a foreign one stays foreign', () => {
+  const draftFor = (subject: string) => new CodeDraft(lieDraftName(subject), '');
+  expect(draftFor('pbft')).toMatchObject({ source: lie, isForeign: false });
+  expect(draftFor('raft')).toMatchObject({ source: lie, isForeign: true });
+  const challenge = draftFor('fork-pbft');
+  expect(challenge).toMatchObject({ source: lie, earlier: [{ source: '// first lie\n' }] });
+  expect(challenge.passStatus('fork-pbft')).toBe('passed');
 });
 
 test('the link of a Raft opens with its stage and its run', () => {
@@ -82,3 +96,35 @@ test('an agenda with groups and without experiments opens, and its groups play f
     })),
   );
 });
+
+test('homework opens with its answers, and the course with its progress', async () => {
+  const { progress } = new Homework(await readAgendaFile(new Blob([saved.agendaFile])));
+  expect(progress).toMatchObject({
+    name: 'Ben',
+    index: 1,
+    done: [0],
+    answers: [{ chosen: 'A follower', outcome: { isRight: true } }],
+  });
+  expect(readCourseProgress()).toEqual({
+    done: ['one-list'],
+    bookmark: { id: 'two-are-left', title: 'Two are left', step: 1 },
+  });
+});
+
+test('the name, the inspector and the statement of a lost disk are remembered', () => {
+  expect(lastUsedName()).toBe('Zoë');
+  expect(new InspectorState()).toMatchObject({ isOpen: true, tab: 'Events' });
+  expect(loadLostDisks(browserStorage)).toMatchObject([{ type: 'diskLost' }]);
+});
+
+test('a demo is still known, with its seats and with what its visitor has tried', () =>
+  SimulatedRoom.play(1, async (room) => {
+    const { browser, tab } = room.invite();
+    for (const [key, text] of Object.entries(saved.notes)) browser.notes.set(key, text);
+    const { platform } = await waitFor(room, 1_000, () => tab.page);
+    const code = 'FPFZ9Z';
+    expect(tab.app?.tabs.isDemo(code)).toBe(true);
+    expect(indexedSeats(platform)).toHaveLength(3);
+    new SuggestionTracker({ code, platform } as ScreenSession).setClosed(false);
+    expect(browser.notes.get('synod-demo-suggestions')).toContain('"tried":["write"]');
+  }));

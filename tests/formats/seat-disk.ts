@@ -10,6 +10,17 @@ export interface DiskDump {
   >;
 }
 
+/** All that one person's browser holds of a room. */
+export interface StoredBrowser {
+  readonly name: string;
+  /** The address of the person's tab, from `#` on. */
+  readonly address: string;
+  readonly sessionStorage: Readonly<Record<string, string>>;
+  readonly localStorage: Readonly<Record<string, string>>;
+  /** The person's seat, and those of the tab's bots. */
+  readonly disks: Readonly<Record<MemberId, DiskDump>>;
+}
+
 // Not imported, because this name must stay the same in all versions.
 const nameOf = (id: MemberId): string => `synod-seat-${id}`;
 

@@ -1,0 +1,31 @@
+/** The folders of fixtures, and a later release that opens them. */
+import { readFileSync } from 'node:fs';
+import { onTestFinished } from 'vitest';
+import { listFilesUnder } from '#cli/setup/files.mjs';
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+
+const folder = 'tests/formats';
+
+export const readFixture = (path: string): Buffer => readFileSync(`${folder}/${path}`);
+
+export const readJsonFixture = <T>(path: string): T =>
+  JSON.parse(readFixture(path).toString()) as T;
+
+/** The paths of all fixtures, such as `0.6.0/raft.run.gz`. */
+export const fixturePaths: readonly string[] = listFilesUnder(folder)
+  .map((path) => path.slice(folder.length + 1))
+  .filter((path) => path.includes('/') && !/\/(expected\.json|README\.md|\..*)$/.test(path));
+
+/** What the fixture must show. */
+export function expectedOf<T>(path: string): T {
+  const [release, name = ''] = path.split('/');
+  return readJsonFixture<Record<string, T>>(`${release}/expected.json`)[name] as T;
+}
+
+/** Changes the version of a protocol until the test ends, as a release does that has changed its core. */
+export function shiftProtocolVersion(name: ProtocolName, by: number): void {
+  const outline = protocolNamed(name);
+  const { version } = outline;
+  Object.assign(outline, { version: version + by });
+  onTestFinished(() => void Object.assign(outline, { version }));
+}

@@ -14,7 +14,7 @@ export interface SubcommandHelp {
   /** A complete command line. */
   readonly example: string;
   /** The meaning of each exit status. By default, 2 means that the command line is wrong. */
-  readonly exitStatus: { readonly 0: string; readonly 1?: string; readonly 2?: string };
+  readonly exitStatus: { readonly 0: string; readonly [status: number]: string };
 }
 
 /** Creates a subcommand. The caller adds its options, and an action that sets `process.exitCode`. */

@@ -1,4 +1,5 @@
 /** `synod verify`: checks a file of signed statements. */
+import { protocolNamed } from '#protocols/registry.ts';
 import { printLine, processorTimeMs, readFileBounded, showPercent } from './command-support.ts';
 import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
 import { facilitatorOfGenesisLine } from '#runtime/replay/verify/genesis-line.ts';
@@ -8,7 +9,7 @@ import {
   type TranscriptFindings,
 } from '#runtime/replay/verify/transcript.ts';
 
-const { bytesMax, linesMax } = inputBudgets.transcript;
+const { bytesMax, linesMax, problemsMax } = inputBudgets.transcript;
 
 /** Verifies a transcript within `seconds` of CPU time, prints the findings, and returns the exit status. */
 export function runVerifyCommand(file: string, seconds: number): number {
@@ -27,18 +28,27 @@ export function runVerifyCommand(file: string, seconds: number): number {
   });
   for (const line of reportOf(findings)) printLine(line);
   if (!findings.opening) return 2;
-  return findings.problems.length > 0 ? 1 : 0;
+  if (findings.problems.length > 0) return 1;
+  return findings.unjudged.length > 0 ? 3 : 0;
 }
 
 function* reportOf(findings: TranscriptFindings): Generator<string> {
-  const { opening, problems, statements, certificates, convictions, forks } = findings;
+  const { opening, problems, unjudged, statements, certificates, convictions, accusations, forks } =
+    findings;
   for (const { line, reason } of problems) yield `line ${line}: ${reason}`;
+  for (const { line, reason } of unjudged.slice(0, problemsMax))
+    yield `line ${line} has valid signatures, but is not judged: ${reason}`;
   if (!opening) return;
   const { genesis } = opening;
   const named = (id: string): string => rosterNameOf(genesis, id);
   yield `room ${genesis.room}, epoch ${genesis.epoch}, ${genesis.protocol}, ${genesis.roster.length} seats`;
   yield `opened by ${facilitatorOfGenesisLine(opening)}`;
-  yield `${statements} statements and ${certificates} certificates are valid`;
+  const { title, version } = protocolNamed(genesis.protocol);
+  if (version !== genesis.protocolVersion)
+    yield `signed under version ${genesis.protocolVersion} of ${title}; this Synod has the rules of version ${version}`;
+  yield unjudged.length === 0
+    ? `${statements} statements and ${certificates} certificates are valid`
+    : `${statements} statements have valid signatures, and ${certificates} certificates are valid`;
   for (const { what, lines, verdict } of forks) {
     yield `FORK: lines ${lines[0]} and ${lines[1]} decide ${what} differently`;
     const liars = verdict.evidence.map(({ accused }) => named(accused)).join(', ');
@@ -46,7 +56,14 @@ function* reportOf(findings: TranscriptFindings): Generator<string> {
       ? `  the evidence names ${liars}: ${verdict.explanation}`
       : `  the evidence cannot tell: ${verdict.explanation}`;
   }
-  if (convictions.length === 0) yield 'nobody is convicted';
+  if (convictions.length === 0)
+    yield unjudged.length === 0 ? 'nobody is convicted' : 'the judged lines convict nobody';
   for (const { kind, accused, claim } of convictions) yield `${kind}: ${named(accused)} ${claim}`;
-  yield problems.length === 0 ? 'every line is valid' : `invalid lines: ${problems.length}`;
+  for (const { kind, accused, claim } of accusations) {
+    yield `NOT JUDGED: the file says ${kind}: ${named(accused)} ${claim}`;
+    yield `  ${named(accused)} has signed these statements, but this Synod cannot tell what they prove`;
+  }
+  if (unjudged.length > 0) yield `lines that are not judged: ${unjudged.length}`;
+  if (problems.length > 0) yield `invalid lines: ${problems.length}`;
+  if (unjudged.length + problems.length === 0) yield 'every line is valid';
 }

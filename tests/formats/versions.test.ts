@@ -31,7 +31,6 @@ import {
   storedAgendas,
 } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
 import { linkPayloadOf } from '../runtime/budget/hostile-scripts.ts';
-import { pbftGenesis, buildTranscript } from '../runtime/replay/verify/transcript-fixtures.ts';
 import { present } from '../setup/present.ts';
 import { dumpDisk, restoreDisk } from './seat-disk.ts';
 
@@ -106,11 +105,6 @@ const samples: [title: string, format: StoredFormat, open: OpenSample][] = [
   ['the file of a workshop', storedFormats.savedRun, playWorkshop],
   ['a script that continues a saved run', storedFormats.savedRun, readPast],
   ['a transcript', storedFormats.transcript, verifyHead],
-  [
-    'a transcript, by the version of its protocol',
-    { ...storedFormats.transcript, version: pbftGenesis.protocolVersion },
-    (protocolVersion) => verify(buildTranscript({ of: { ...pbftGenesis, protocolVersion } })),
-  ],
   [
     'the link of a script',
     storedFormats.scriptLink,

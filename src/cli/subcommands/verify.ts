@@ -13,6 +13,7 @@ export const verifyCommand = () =>
       0: 'all lines are valid',
       1: 'some lines are not valid',
       2: 'nothing could be checked',
+      3: 'all signatures are valid, but this version cannot judge some lines',
     },
   })
     .argument('<file>', 'the file of "Save what was signed"', resolveTypedPath)

@@ -44,7 +44,10 @@ export interface EvidenceKind<S extends Statement> {
   readonly id: string;
   /** The displayed name: `double vote`. */
   readonly title: string;
-  /** The claim that `parts` prove against their signer, or `null`. The caller has checked the outer signatures. */
+  /**
+   * The claim that `parts` prove against their signer, or `null`. The caller has checked the outer signatures. The parts
+   * may be from an earlier version of the protocol. If that allowed what is now an offence, test `domain.version`.
+   */
   provenClaim(parts: readonly Signed<S>[], verification: VerificationContext): string | null;
 }
 
@@ -197,20 +200,28 @@ export function proveFalseShare<S extends Statement>(
   return kinds.flatMap((kind) => buildEvidence(kind, [statement], found) ?? []);
 }
 
+/** Why the accused has not signed the parts of `evidence` in this epoch, or `null`. Needs no rule of the protocol. */
+export function authorshipProblem(
+  { cluster, epoch, accused, parts }: Evidence,
+  { domain, voters, hasValidSignature }: VerificationContext,
+): string | null {
+  if (cluster !== domain.cluster || epoch !== domain.epoch) return 'it is about another epoch';
+  if (!voters.includes(accused)) return 'the accused is not on the roster';
+  if (parts.some(({ signer }) => signer !== accused)) return 'a part is not signed by the accused';
+  return parts.every(hasValidSignature) ? null : 'a part has a false signature';
+}
+
 /** Why `evidence` convicts nobody, or `null` if it does convict. Needs nothing but the genesis. */
 export function evidenceProblem<S extends Statement>(
   { kinds }: Pick<Accountability<S>, 'kinds'>,
   evidence: Evidence<S>,
   verification: VerificationContext,
 ): string | null {
-  const { kind: id, cluster, epoch, accused, parts, claim } = evidence;
-  const { domain, voters, hasValidSignature } = verification;
-  if (cluster !== domain.cluster || epoch !== domain.epoch) return 'it is about another epoch';
+  const { kind: id, parts, claim } = evidence;
   const kind = kinds.find((candidate) => candidate.id === id);
   if (!kind) return `there is no evidence of kind ${id} here`;
-  if (!voters.includes(accused)) return 'the accused is not on the roster';
-  if (parts.some(({ signer }) => signer !== accused)) return 'a part is not signed by the accused';
-  if (!parts.every(hasValidSignature)) return 'a part has a false signature';
+  const problem = authorshipProblem(evidence, verification);
+  if (problem !== null) return problem;
   const proved = kind.provenClaim(parts, verification);
   if (proved === null) return `its parts are not ${kind.title}`;
   return proved === claim ? null : 'its parts do not prove its claim';

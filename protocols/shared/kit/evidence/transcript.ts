@@ -4,15 +4,10 @@
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
-import {
-  evidenceSchema,
-  type Accountability,
-  type DecisionCertificate,
-  type Evidence,
-} from './evidence.ts';
+import { evidenceSchema, type DecisionCertificate, type Evidence } from './evidence.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { Signed, Statement } from '../signatures/signed.ts';
+import type { Signed } from '../signatures/signed.ts';
 
 /** Every line except the first. The first line is the genesis, whose format the room defines. */
 export type TranscriptLine =
@@ -28,9 +23,9 @@ export type TranscriptLine =
 /** A line may hold two statements, each as large as a message, plus the text around them. */
 export const lineCharactersMax = 3 * limits.messageBytesMax;
 
-export function transcriptLineSchema<S extends Statement>({
-  statement,
-}: Pick<Accountability<S>, 'statement'>) {
+export function transcriptLineSchema(
+  statement: v.GenericSchema<unknown, Signed>,
+): v.GenericSchema<unknown, TranscriptLine> {
   return v.variant('type', [
     v.strictObject({ type: v.literal('statement'), statement }),
     v.strictObject({

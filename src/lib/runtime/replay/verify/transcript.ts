@@ -1,7 +1,12 @@
-/** Checks a transcript line by line: which lines are valid, why others are not, and who is convicted of what. */
+/**
+ * Checks a transcript line by line: which lines are valid, why others are not, and who is convicted of what. Signatures
+ * are checked on what the file holds, whichever release wrote it. Only then do today's rules of the protocol read a line.
+ */
 import * as v from 'valibot';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
+  authorshipProblem,
+  convictionIdOf,
   evidenceProblem,
   buildEvidence,
   type Accountability,
@@ -10,6 +15,12 @@ import {
   type VerificationContext,
   type ForkVerdict,
 } from '#protocols/shared/kit/evidence/evidence.ts';
+import {
+  anyStatementSchema,
+  hasOnlyValidSignatures,
+  storedStatementSchema,
+  unlessFieldMissing,
+} from '#protocols/shared/kit/evidence/stored-statements.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import {
   lineCharactersMax,
@@ -40,10 +51,15 @@ export interface TranscriptFork {
 export interface TranscriptFindings {
   readonly opening: GenesisLine | null;
   readonly problems: readonly TranscriptProblem[];
+  /** The lines whose signatures are valid, but which today's rules cannot judge. They are neither valid nor invalid. */
+  readonly unjudged: readonly TranscriptProblem[];
+  /** The statements whose signatures are valid. */
   readonly statements: number;
   readonly certificates: number;
   /** Valid evidence: from the lines, from the statements, and from forks. One piece of each kind per replica. */
   readonly convictions: readonly Evidence[];
+  /** Evidence of unjudged lines. The accused has signed its parts, but only the file says that they prove its claim. */
+  readonly accusations: readonly Evidence[];
   readonly forks: readonly TranscriptFork[];
 }
 
@@ -91,9 +107,11 @@ export function checkTranscript(
 const emptyFindings = (problem: TranscriptProblem): TranscriptFindings => ({
   opening: null,
   problems: [problem],
+  unjudged: [],
   statements: 0,
   certificates: 0,
   convictions: [],
+  accusations: [],
   forks: [],
 });
 
@@ -116,15 +134,9 @@ function open(value: unknown, spend: () => void): TranscriptChecker | string {
   }
   const problem = genesisProblem(opening.output);
   if (problem !== null) return problem;
-  const { genesis } = opening.output;
-  const { accountability, title, version } = protocolNamed(genesis.protocol);
+  const { accountability, title } = protocolNamed(opening.output.genesis.protocol);
   if (!accountability) return `in ${title} nobody signs messages: there is nothing to check`;
-  // The rules of another version of the protocol could convict an honest replica.
-  const mismatch = formatVersionProblem(
-    { ...storedFormats.transcript, version },
-    genesis.protocolVersion,
-  );
-  return mismatch ?? new TranscriptChecker(opening.output, accountability, spend);
+  return new TranscriptChecker(opening.output, accountability, spend);
 }
 
 function issueText(issue: v.BaseIssue<unknown>): string {
@@ -133,16 +145,26 @@ function issueText(issue: v.BaseIssue<unknown>): string {
   return text.slice(0, reasonCharactersMax);
 }
 
+const anyLineSchema = transcriptLineSchema(anyStatementSchema);
+
 class TranscriptChecker {
   readonly problems: TranscriptProblem[] = [];
   readonly #opening: GenesisLine;
   readonly #rules: Accountability;
   readonly #verification: VerificationContext;
   readonly #spend: () => void;
-  readonly #schema;
-  readonly #statements: Signed[] = [];
+  readonly #schema: v.GenericSchema<unknown, TranscriptLine>;
+  /** How many versions of the protocol today's rules are ahead of the transcript. Negative if they are behind. */
+  readonly #versionsAhead: number;
+  /** The reasons, by line. */
+  readonly #unjudged = new Map<number, string>();
+  #signedStatements = 0;
+  /** The statements that today's rules can read, by line. */
+  readonly #statements = new Map<number, Signed>();
   readonly #certificates: { readonly line: number; readonly votes: DecisionCertificate }[] = [];
   readonly #convictions = new Map<string, Evidence>();
+  /** The evidence of unjudged lines. */
+  readonly #accusations = new Map<string, Evidence>();
 
   constructor(opening: GenesisLine, rules: Accountability, spend: () => void) {
     this.#opening = opening;
@@ -157,11 +179,13 @@ class TranscriptChecker {
         return verification.hasValidSignature(statement);
       },
     };
-    this.#schema = transcriptLineSchema(rules);
+    this.#schema = transcriptLineSchema(storedStatementSchema(rules.statement));
+    const { protocol, protocolVersion } = opening.genesis;
+    this.#versionsAhead = protocolNamed(protocol).version - protocolVersion;
   }
 
   add(line: number, value: unknown): void {
-    const parsed = v.safeParse(this.#schema, value, { abortEarly: true });
+    const parsed = v.safeParse(anyLineSchema, value, { abortEarly: true });
     const reason = parsed.success
       ? this.#problemOf(line, parsed.output)
       : `not the agreed format: ${issueText(parsed.issues[0])}`;
@@ -170,26 +194,30 @@ class TranscriptChecker {
 
   findings(): TranscriptFindings {
     const watch = this.#rules.createWatch(this.#verification);
-    for (const statement of this.#statements) {
+    for (const [line, statement] of this.#statements) {
       this.#spend();
-      for (const evidence of watch.addVerified(statement)) this.#convict(evidence);
+      const failure = unlessFieldMissing(() => {
+        for (const evidence of watch.addVerified(statement)) this.#convict(evidence);
+      });
+      if (failure) this.#unjudged.set(line, failure.message);
     }
     // A signature share that failed in a batch is verified again alone, before it counts against its signer.
-    for (const statement of this.#falseShares()) {
-      for (const kind of this.#rules.kinds) {
-        const evidence = buildEvidence(kind, [statement], this.#verification);
-        if (evidence) this.#convict(evidence);
-      }
-    }
+    for (const statement of this.#falseShares()) this.#convictBy([statement]);
     const forks = this.#forks();
     for (const { verdict } of forks)
       verdict.evidence.forEach((evidence) => this.#convict(evidence));
     return {
       opening: this.#opening,
       problems: this.problems,
-      statements: this.#statements.length,
+      unjudged: [...this.#unjudged]
+        .sort(([a], [b]) => a - b)
+        .map(([line, reason]) => ({ line, reason })),
+      statements: this.#signedStatements,
       certificates: this.#certificates.length,
       convictions: [...this.#convictions.values()],
+      accusations: [...this.#accusations].flatMap(([id, evidence]) =>
+        this.#convictions.has(id) ? [] : evidence,
+      ),
       forks,
     };
   }
@@ -200,7 +228,7 @@ class TranscriptChecker {
    */
   *#falseShares(): Generator<Signed> {
     const batches = new Map<string, Signed[]>();
-    for (const statement of this.#statements) {
+    for (const statement of this.#statements.values()) {
       if (statement.share === undefined) continue;
       const body = JSON.stringify(statement.body);
       const batch = batches.get(body) ?? [];
@@ -217,52 +245,90 @@ class TranscriptChecker {
   }
 
   #problemOf(line: number, content: TranscriptLine): string | null {
-    switch (content.type) {
-      case 'statement':
-        return this.#statementProblem(content.statement);
-      case 'certificate': {
-        const { votes, replica } = content;
-        if (!this.#verification.voters.includes(replica)) return 'its replica is not on the roster';
-        const problem =
-          this.#rules.certificateProblem(votes, this.#verification) ??
-          this.#signaturesProblem(votes);
-        if (problem === null) this.#certificates.push({ line, votes });
-        return problem === null ? null : `no certificate: ${problem}`;
-      }
-      case 'evidence': {
-        const problem = evidenceProblem(this.#rules, content.evidence, this.#verification);
-        if (problem === null) this.#convict(content.evidence);
-        return problem === null ? null : `no evidence: ${problem}`;
-      }
-    }
-  }
-
-  #statementProblem(statement: Signed): string | null {
-    const { hasValidSignature } = this.#verification;
-    if (!hasValidSignature(statement)) return 'a false signature';
-    for (const inner of this.#rules.statementsIn(statement)) {
-      if (hasValidSignature(inner)) continue;
-      // The inner signature is forged. The outer signature covers it, so only the outer signer can be convicted.
-      for (const kind of this.#rules.kinds) {
-        const evidence = buildEvidence(kind, [statement], this.#verification);
-        if (evidence) this.#convict(evidence);
-      }
-      return 'a false signature inside a true one';
-    }
-    this.#statements.push(statement);
+    const forgery = this.#signatureProblem(content);
+    if (forgery !== null) return forgery;
+    if (content.type === 'statement') this.#signedStatements++;
+    const objection = unlessFieldMissing(() => this.#objectionTo(line, content));
+    if (objection === null) return null;
+    // Another version's rules may have accepted what today's refuse.
+    if (typeof objection === 'string' && this.#versionsAhead === 0) return objection;
+    this.#unjudged.set(line, typeof objection === 'string' ? objection : objection.message);
+    if (content.type === 'evidence')
+      this.#accusations.set(convictionIdOf(content.evidence), content.evidence);
     return null;
   }
 
-  #signaturesProblem(votes: DecisionCertificate): string | null {
-    return votes.every((vote) => this.#verification.hasValidSignature(vote))
-      ? null
-      : 'a false signature';
+  /** Checks all that is the same in every version of the protocol. */
+  #signatureProblem(content: TranscriptLine): string | null {
+    const { hasValidSignature, voters } = this.#verification;
+    switch (content.type) {
+      case 'statement': {
+        const { statement } = content;
+        if (!hasValidSignature(statement)) return 'a false signature';
+        if (hasOnlyValidSignatures(statement.body, this.#verification)) return null;
+        // The inner signature is forged. The outer signature covers it, so only the outer signer can be convicted.
+        unlessFieldMissing(() => {
+          const read = this.#read(content);
+          if (typeof read !== 'string' && read.type === 'statement')
+            this.#convictBy([read.statement]);
+        });
+        return 'a false signature inside a true one';
+      }
+      case 'certificate':
+        if (!voters.includes(content.replica)) return 'its replica is not on the roster';
+        return content.votes.every(hasValidSignature) ? null : 'no certificate: a false signature';
+      case 'evidence': {
+        const problem = authorshipProblem(content.evidence, this.#verification);
+        return problem && `no evidence: ${problem}`;
+      }
+    }
+  }
+
+  /** The line in the form that today's rules take, or why they cannot take it. */
+  #read(content: TranscriptLine): TranscriptLine | string {
+    // A later version may allow what today's rules convict.
+    if (this.#versionsAhead < 0) return 'it is from a newer version of the protocol';
+    const parsed = v.safeParse(this.#schema, content, { abortEarly: true });
+    return parsed.success ? parsed.output : `not the agreed format: ${issueText(parsed.issues[0])}`;
+  }
+
+  /** Applies today's rules to a line with valid signatures. Returns why they refuse it, or `null`. */
+  #objectionTo(line: number, stored: TranscriptLine): string | null {
+    const content = this.#read(stored);
+    if (typeof content === 'string') return content;
+    switch (content.type) {
+      case 'statement':
+        this.#statements.set(line, content.statement);
+        return null;
+      case 'certificate': {
+        const problem = this.#rules.certificateProblem(content.votes, this.#verification);
+        if (problem === null) this.#certificates.push({ line, votes: content.votes });
+        return problem && `no certificate: ${problem}`;
+      }
+      case 'evidence': {
+        const { evidence } = content;
+        const problem = evidenceProblem(this.#rules, evidence, this.#verification);
+        if (problem === null) this.#convict(evidence);
+        // An earlier version may have had other words for the same offence.
+        else if (this.#versionsAhead > 0) this.#convictBy(evidence.parts);
+        return problem && `no evidence: ${problem}`;
+      }
+    }
+  }
+
+  /** Convicts the signer of `parts` of each offence that they prove. */
+  #convictBy(parts: readonly Signed[]): void {
+    for (const kind of this.#rules.kinds) {
+      unlessFieldMissing(() => {
+        const evidence = buildEvidence(kind, parts, this.#verification);
+        if (evidence) this.#convict(evidence);
+      });
+    }
   }
 
   #convict(evidence: Evidence): void {
-    const { kind, accused } = evidence;
-    const key = `${accused} ${kind}`;
-    if (!this.#convictions.has(key)) this.#convictions.set(key, evidence);
+    const id = convictionIdOf(evidence);
+    if (!this.#convictions.has(id)) this.#convictions.set(id, evidence);
   }
 
   /** Compares every decision with the first conflicting one for its slot. */
@@ -272,10 +338,8 @@ class TranscriptChecker {
     // Also use the statements inside evidence, which may appear nowhere else. Skip those with invalid signatures.
     const parts = [...this.#convictions.values()]
       .flatMap((evidence) => evidence.parts)
-      .filter((part) =>
-        [...this.#rules.statementsIn(part)].every(this.#verification.hasValidSignature),
-      );
-    const atHand = [...this.#statements, ...parts];
+      .filter((part) => hasOnlyValidSignatures(part.body, this.#verification));
+    const atHand = [...this.#statements.values(), ...parts];
     // Deduplicate first: all pairs are compared, and an attacker can copy a certificate at no cost.
     const bodies = new Set<string>();
     const distinct = this.#certificates.filter(({ votes }) => {
@@ -285,12 +349,15 @@ class TranscriptChecker {
     for (const [i, later] of distinct.entries()) {
       for (const earlier of distinct.slice(0, i)) {
         this.#spend();
-        const what = this.#rules.conflictingSlotOf(earlier.votes, later.votes);
-        if (what === null || reported.has(what)) continue;
-        reported.add(what);
-        const pair = [earlier.votes, later.votes] as const;
-        const verdict = this.#rules.findCulprits(pair, atHand, this.#verification);
-        forks.push({ what, lines: [earlier.line, later.line], verdict });
+        const failure = unlessFieldMissing(() => {
+          const what = this.#rules.conflictingSlotOf(earlier.votes, later.votes);
+          if (what === null || reported.has(what)) return;
+          const pair = [earlier.votes, later.votes] as const;
+          const verdict = this.#rules.findCulprits(pair, atHand, this.#verification);
+          reported.add(what);
+          forks.push({ what, lines: [earlier.line, later.line], verdict });
+        });
+        if (failure) this.#unjudged.set(later.line, failure.message);
       }
     }
     return forks;

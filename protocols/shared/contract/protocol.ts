@@ -89,7 +89,10 @@ export interface ProtocolOutline<M, S, N> {
   readonly isUnordered?: true;
   /** The protocol's assumptions about delays and clocks; `partially synchronous` by default. */
   readonly timing?: TimingModel;
-  /** Version of the rules and the message format, part of the genesis. */
+  /**
+   * Version of the rules and the message format, part of the genesis. A core also continues the epochs of earlier
+   * versions, from their disks, and judges their statements.
+   */
   readonly version: number;
   readonly message: GenericSchema<unknown, M>;
   /** The binary format of the protocol's frequent messages. Others travel as JSON; without a codec all do. */

@@ -55,12 +55,12 @@ async function signed(change: Partial<Genesis> = {}, by = ana) {
   return signInitialConfig(room, { genesis: founding }, signer);
 }
 
-test('a page whose protocol is older or newer than the epoch says so', () => {
+test('a page runs an epoch of an older version of its protocol, and refuses a newer one', () => {
   const { version } = protocolNamed('raft');
   const problem = (protocolVersion: number) =>
     protocolVersionProblem({ ...genesis, protocolVersion });
   expect(problem(version)).toBeNull();
-  expect(problem(version - 1)).toMatch(/^This cluster runs an older Raft than this page has/);
+  expect(problem(version - 1)).toBeNull();
   expect(problem(version + 1)).toMatch(/^This cluster runs a newer Raft/);
 });
 

@@ -147,13 +147,13 @@ export const epochTimingOf = ({ profile, protocol, roster }: Genesis): Timing =>
 export function epochSettingOf(genesis: Genesis): EpochConfig {
   const { founder, members } = genesis;
   const voters = genesis.roster.map(({ id }) => id);
-  const { signed: toleratesLiars, version, folder } = protocolNamed(genesis.protocol);
+  const { signed: toleratesLiars, folder } = protocolNamed(genesis.protocol);
   return {
     cluster: clusterIdOf(genesis),
     genesis: genesisDigest(genesis),
     number: genesis.epoch,
     protocol: genesis.protocol,
-    protocolVersion: version,
+    protocolVersion: genesis.protocolVersion,
     protocolFolder: folder,
     voters,
     keys: genesis.roster.map(({ publicKey }) => publicKey),
@@ -167,14 +167,13 @@ export function epochSettingOf(genesis: Genesis): EpochConfig {
 }
 
 /**
- * An error message if this page has another protocol version than the cluster, otherwise `null`. With another version,
- * its replica would reject all signatures of the other replicas.
+ * An error message if the cluster has a newer version of its protocol than this page, otherwise `null`. An older cluster
+ * goes on: the door admits only one build, so all its replicas have today's core, and sign with the genesis's version.
  */
 export function protocolVersionProblem({ protocol, protocolVersion }: Genesis): string | null {
   const { title, version } = protocolNamed(protocol);
-  if (protocolVersion === version) return null;
-  const which = protocolVersion < version ? 'an older' : 'a newer';
-  return `This cluster runs ${which} ${title} than this page has. Reload every tab, then change the cluster.`;
+  if (protocolVersion <= version) return null;
+  return `This cluster runs a newer ${title} than this page has. Reload every tab, then change the cluster.`;
 }
 
 /** Why an epoch with this roster cannot start, in words, or `null`. */

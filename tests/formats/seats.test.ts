@@ -1,0 +1,125 @@
+/** The tabs of a room that a release has stored open again in the middle of their epoch, with keys, logs and votes. */
+import { describe, expect, test } from 'vitest';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { detailOf } from '#protocols/pbft/summary.ts';
+import { Person } from '../room-simulation/person.ts';
+import { SimulatedRoom } from '../room-simulation/simulated-room.ts';
+import { startNextEpoch, storeValue } from '../room-simulation/stories/helpers/actions.ts';
+import { evidenceOn } from '../room-simulation/stories/helpers/evidence.ts';
+import { slideOn, turnoutTextOn } from '../room-simulation/stories/helpers/lessons.ts';
+import {
+  expectStored,
+  replicaSummaryOf,
+  sessionOf,
+} from '../room-simulation/stories/helpers/screen.ts';
+import {
+  expectOnScreens,
+  screenWaitMsMax,
+  waitFor,
+} from '../room-simulation/stories/helpers/story.ts';
+import { roomsPageHash, SimulatedTab } from '../room-simulation/world/tab.ts';
+import { present } from '../setup/present.ts';
+import { expectedOf, readJsonFixture, shiftProtocolVersion } from './releases.ts';
+import { restoreDisk, type StoredBrowser } from './seat-disk.ts';
+
+interface ExpectedRoom {
+  readonly seats: Readonly<Record<string, ReturnType<typeof seatFactsOf>>>;
+  readonly store: Readonly<Record<string, string>>;
+  readonly answers?: Readonly<Record<string, string>>;
+  readonly convictions?: readonly string[];
+}
+
+function seatFactsOf(person: Person) {
+  const { id, isFacilitator } = sessionOf(person);
+  const { term, votedFor, log } = replicaSummaryOf(person);
+  const entries = log.map(({ index, term: entryTerm, kind, batch }) => {
+    const command = 'command' in batch ? batch.command : null;
+    const what = command && 'key' in command ? `${command.op} ${command.key}` : kind;
+    return `${index}/${entryTerm} ${what}`;
+  });
+  return { id, isFacilitator, term, votedFor, log: entries };
+}
+
+/** Fills a new browser, and reloads its tab. Resolves when its own replica first shows, which is before any timeout. */
+async function reopen(room: SimulatedRoom, stored: StoredBrowser): Promise<Person> {
+  const { world } = room;
+  const browser = world.addBrowser(stored.name, world.venue.guest);
+  const person = new Person(world, browser, roomsPageHash);
+  const { platform } = await waitFor(room, 1_000, () => person.tab.page);
+  for (const [id, disk] of Object.entries(stored.disks)) {
+    let isRestored = false;
+    void restoreDisk(platform.indexedDB(), id as MemberId, disk).then((db) => {
+      db.close();
+      isRestored = true;
+    });
+    await waitFor(room, 1_000, () => isRestored);
+  }
+  person.tab.close();
+  for (const [key, text] of Object.entries(stored.localStorage)) browser.notes.set(key, text);
+  const notes = new Map(Object.entries(stored.sessionStorage));
+  person.tab = new SimulatedTab(world, browser, stored.address, notes);
+  person.link = stored.address;
+  room.people.push(person);
+  await waitFor(room, screenWaitMsMax, () =>
+    person.view?.seats.some(({ mine, summary }) => mine && summary),
+  );
+  return person;
+}
+
+/** Plays `story` an hour after the room was stored, with a server that does not know the room. */
+const anHourLater = (story: (room: SimulatedRoom) => Promise<void>): Promise<void> =>
+  SimulatedRoom.play(1, async (room) => {
+    await room.world.scheduler.run(3_600_000);
+    await story(room);
+  });
+
+/** Reopens a seat, which must have its key, its log and its vote before it hears of a quorum. */
+async function expectSeat(room: SimulatedRoom, path: string, place: number): Promise<Person> {
+  const person = await reopen(room, present(readJsonFixture<StoredBrowser[]>(path)[place]));
+  expect(seatFactsOf(person)).toEqual(expectedOf<ExpectedRoom>(path).seats[person.name]);
+  return person;
+}
+
+describe.each([
+  ['today’s', 0],
+  ['a later', 1],
+])('under %s version of the protocol', (_which, shift) => {
+  test('a lesson under Raft goes on with its store and its answers', () =>
+    anHourLater(async (room) => {
+      shiftProtocolVersion('raft', shift);
+      const path = '0.6.0/raft-seats.json';
+      const { store, answers } = expectedOf<ExpectedRoom>(path);
+      const ana = await expectSeat(room, path, 0);
+      const guests = [await expectSeat(room, path, 1), await expectSeat(room, path, 2)];
+      await expectStored(room, room.people, store);
+
+      await expectOnScreens(room, [ana], turnoutTextOn, '2 of 3');
+      for (const guest of guests) {
+        const chosenOn = (person: Person) => {
+          const { question, own } = slideOn(person) ?? {};
+          return question?.answers.find(({ answer }) => answer === own?.chosen)?.text;
+        };
+        await expectOnScreens(room, [guest], chosenOn, present(answers)[guest.name]);
+      }
+      await storeValue(room, present(guests[0]), 'after', 'upgrade');
+    }));
+
+  test('PBFT commits the slot for which two had voted, and the next cluster takes the store', () =>
+    anHourLater(async (room) => {
+      shiftProtocolVersion('pbft', shift);
+      const path = '0.6.0/pbft-seats.json';
+      const { store, convictions } = expectedOf<ExpectedRoom>(path);
+      await expectSeat(room, path, 0);
+      const ben = await expectSeat(room, path, 1);
+      const pending = present(detailOf(replicaSummaryOf(ben))).slots.at(-1);
+      expect(pending).toMatchObject({ n: 4, executed: false, prepares: { counted: [1] } });
+
+      for (const stored of readJsonFixture<StoredBrowser[]>(path).slice(2))
+        await reopen(room, stored);
+      await expectStored(room, room.people, { ...store, pending: 'cake' });
+      await expectOnScreens(room, [ben], evidenceOn, [...present(convictions)]);
+
+      await startNextEpoch(room);
+      await expectStored(room, room.people, { ...store, pending: 'cake' });
+    }));
+});

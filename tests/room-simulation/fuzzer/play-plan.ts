@@ -19,6 +19,7 @@ import { Script } from './script/script.ts';
 import { startDemo, withStalls } from './starts.ts';
 import { openRightFiles } from './student-files.ts';
 import type { UnfitState } from './true-cluster.ts';
+import { SavedRunCheck } from './saved-run-check.ts';
 
 /** Somebody who is away comes back for their step, and waits this long for the screen, in ms. */
 const returnMs = 3_000;
@@ -48,6 +49,7 @@ class Player {
   /** The steps before a harm, if a write was acknowledged during them. */
   beforeHarm: readonly FuzzStep[] = [];
   readonly reached = new Set<RareState>();
+  readonly savedRun: SavedRunCheck;
   readonly #room: SimulatedRoom;
   readonly #oracle: FuzzOracle;
   readonly #narrate: StepLogger | undefined;
@@ -56,8 +58,10 @@ class Player {
     this.#room = room;
     this.#oracle = new FuzzOracle(room);
     this.#narrate = narrate;
+    this.savedRun = new SavedRunCheck(room);
     room.onPoll = () => {
       this.#oracle.look();
+      this.savedRun.look();
       for (const name of rareStatesIn(room, this.#oracle, this.reached)) this.reached.add(name);
     };
   }
@@ -188,6 +192,8 @@ function playOnce({ seed, setup, script, act }: Play, narrate?: StepLogger) {
       await act(player);
       recovered = await player.recover();
       await checkFirstLie(room, seed);
+      const compared = await player.savedRun.run();
+      narrate?.(`The saved run has the same verdict in ${compared} periods.`);
     } catch (error) {
       failure = failureOf(error);
     }

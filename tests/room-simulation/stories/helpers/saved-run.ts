@@ -1,42 +1,44 @@
 /** Saves the run of a simulated room, and plays it again. */
 import { gunzipSync } from 'node:zlib';
-import { vi } from 'vitest';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { replayJob, type ForeignCodeMode } from '#runtime/replay/jobs.ts';
 import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
 import type { ReplayReport } from '#runtime/replay/report.ts';
-import type { SavedRun } from '#runtime/room/recording/saved-run.ts';
+import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
-import { screenWaitMsMax, waitFor } from './story.ts';
 import { savedRunOf } from '#ui/screens/saved-run/save-files.ts';
+
+const savingMsMax = 30_000;
 
 /**
  * Node compresses and joins bytes in real time. Virtual time must stand still meanwhile, so that equal runs stay equal.
  * Returns a function that ends this.
  */
 function waitForRealBytes({ world: { scheduler } }: SimulatedRoom): () => void {
-  const spies = [Response.prototype, Blob.prototype].map((body: Pick<Blob, 'arrayBuffer'>) => {
+  const undo = [Response.prototype, Blob.prototype].map((body: Pick<Blob, 'arrayBuffer'>) => {
     const { arrayBuffer } = body;
-    return vi.spyOn(body, 'arrayBuffer').mockImplementation(function (this: unknown) {
+    body.arrayBuffer = function (this: unknown) {
       return new Promise((resolve, reject) => {
         scheduler.after(0, () => scheduler.waitFor(arrayBuffer.call(this).then(resolve, reject)));
       });
-    });
+    };
+    return () => (body.arrayBuffer = arrayBuffer);
   });
-  return () => spies.forEach((spy) => spy.mockRestore());
+  return () => undo.forEach((one) => one());
 }
 
 /** Presses *Save this run*. */
 export async function saveRun(
   room: SimulatedRoom,
   saver: Person,
-  { anonymous = false } = {},
+  options: Partial<SaveRunOptions> = {},
 ): Promise<SavedRun> {
   const stopWaiting = waitForRealBytes(room);
   let hasAnswers = false;
   const saving = savedRunOf(saver.screen, {
-    anonymous,
+    anonymous: false,
+    ...options,
     signal: new AbortController().signal,
     onProgress({ step }) {
       // The rest of the work needs nothing from the room.
@@ -44,7 +46,8 @@ export async function saveRun(
       if (hasAnswers) stopWaiting();
     },
   });
-  await waitFor(room, screenWaitMsMax, () => hasAnswers).finally(stopWaiting);
+  await room.until(savingMsMax, () => hasAnswers).finally(stopWaiting);
+  if (!hasAnswers) await Promise.race([saving, Promise.reject(new Error('Saving does not end.'))]);
   return saving;
 }
 

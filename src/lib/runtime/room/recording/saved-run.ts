@@ -141,6 +141,7 @@ async function answersTo(
     : [];
   const waiting = new AbortController();
   for (const one of [signal, hurry]) one?.addEventListener('abort', () => waiting.abort());
+  if (hurry?.aborted) waiting.abort();
   let done = 0;
   let bytes = 0;
   const reportProgress = (): void =>

@@ -1,0 +1,85 @@
+/** The founder saves the run at its end. Its pictures must have the faults and verdicts that the live screen has shown. */
+import { readRunHeader } from '#runtime/replay/read-run.ts';
+import { captionOf } from '#ui/cluster/headline/headline.ts';
+import { momentIndexAt, type StagePicture } from '#ui/cluster/time/stage-history.ts';
+import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
+import type { RoomView } from '#ui/screens/room/room-view.ts';
+import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
+import { saveRun } from '../stories/helpers/saved-run.ts';
+
+/** The room and the player draw at different moments. So a verdict counts once it has stood for this long, in ms. */
+const standsMs = 1_500;
+
+interface Sample {
+  /** The room and the member whose screen it is. */
+  readonly owner: string;
+  readonly verdict: string;
+  /** How many members were removed by then. The file drops their reports from its whole past. */
+  readonly removed: number;
+  /** The wall-clock times of the first and the last drawing with this verdict. */
+  readonly from: number;
+  to: number;
+}
+
+export function verdictOf({ header, seats, convictions, isForked }: StagePicture): string {
+  const named = seats.map((seat) => ({ ...seat, name: seat.id.slice(0, 4), mine: false }));
+  const faults = named.map((seat) => {
+    const { name, condition, stale, liar, hasLied, hasLostWrites, clock, disk, fork } = seat;
+    return [name, condition, stale, liar, hasLied, hasLostWrites, seat.faults, clock, disk, fork];
+  });
+  const { epoch, protocol, quorum, partition } = header;
+  const proved = [convictions.map(({ id }) => id).sort(), isForked];
+  const caption = captionOf({ header, seats: named });
+  return JSON.stringify([caption, epoch, protocol, quorum, partition, proved, faults]);
+}
+
+export class SavedRunCheck {
+  readonly #room: SimulatedRoom;
+  readonly #samples: Sample[] = [];
+  #view: RoomView | null = null;
+
+  constructor(room: SimulatedRoom) {
+    this.#room = room;
+  }
+
+  look(): void {
+    const { view, screen } = this.#room.founder;
+    if (!screen || !view?.seats.length || view === this.#view) return;
+    this.#view = view;
+    const { code, id, clock, moderation } = screen.session;
+    const at = clock.wallClock();
+    const seen = { owner: code + id, verdict: verdictOf(view) };
+    const last = this.#samples.at(-1);
+    const isSame = last?.owner === seen.owner && last.verdict === seen.verdict;
+    if (isSame && at - last.to < 2 * standsMs) last.to = at;
+    else this.#samples.push({ ...seen, removed: moderation.rules.removed.size, from: at, to: at });
+  }
+
+  /** Returns how many verdicts it has compared. */
+  async run(): Promise<number> {
+    const { founder } = this.#room;
+    const session = founder.screen?.session;
+    if (!session?.run || !session.roomConfig?.recorded) return 0;
+    const samples = this.#samples.map((sample) => ({ ...sample }));
+    const { file } = await saveRun(this.#room, founder, { hurry: AbortSignal.abort() });
+    const run = await playSavedRun(file, null, () => undefined);
+    const { gaps, omitted } = readRunHeader(file);
+    const { zeroAt = 0, moments, events } = run;
+    const unread = events.find(({ text }) => text.includes('cannot read'));
+    if (unread) throw new RoomFailure('saved run', unread.text);
+    const compared = samples.filter(({ owner, removed, from, to, verdict }) => {
+      const at = (from + to) / 2;
+      const isKept = at > zeroAt && !gaps.some(([start, end]) => start < to && from < end);
+      const isWhole = removed === session.moderation.rules.removed.size;
+      const lacksProof = omitted.includes('proofs') && verdict.includes('convicted');
+      return owner === session.code + session.id && to - from >= standsMs && isKept && isWhole && !lacksProof;
+    });
+    for (const { from, to, verdict } of compared) {
+      const at = (from + to) / 2 - zeroAt;
+      const played = verdictOf(moments[momentIndexAt(run, at)].picture);
+      if (played === verdict) continue;
+      throw new RoomFailure('saved run', `at ${at} ms the room showed ${verdict}, and the file ${played}`);
+    }
+    return compared.length;
+  }
+}

@@ -15,6 +15,7 @@ import {
 } from './simulation/campaign-report.ts';
 import { describeWrittenHistory, writeHistoryFile } from './simulation/history-file.ts';
 import { runScriptWithinBudget } from './simulation/script-file.ts';
+import { withEndDigest } from '#runtime/simulator/scripts/end-digest.ts';
 import type { RunSummary } from '#runtime/simulator/summary.ts';
 
 /** Runs the simulation, writes the requested files, prints the report, and returns the exit status. */
@@ -47,8 +48,7 @@ async function simulate(
 ): Promise<{ readonly summaries: readonly RunSummary[]; readonly cpu: number }> {
   const { plan, played, seconds } = args;
   const options = runOptionsOf(args);
-  if (played)
-    return { summaries: [await runScriptWithinBudget(options, played.script, seconds)], cpu: 0 };
+  if (played) return { summaries: [await runScriptWithinBudget(options, played, seconds)], cpu: 0 };
   showProgress(`seeds ${plan.seeds.join('..')}`);
   const result =
     given.jobs === 1
@@ -57,6 +57,9 @@ async function simulate(
   for (const summary of result.summaries.filter(({ failures }) => failures.length > 0)) {
     showProgress(`${summary.nodes} nodes: shrinking the first failure`);
     shrinkFirstFailure(options, plan, summary);
+    const [first] = summary.failures;
+    if (!first?.script) continue;
+    summary.failures[0] = { ...first, script: await withEndDigest(first.script, args.harness) };
   }
   return result;
 }

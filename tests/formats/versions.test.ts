@@ -5,6 +5,7 @@
 import { gzipSync } from 'node:zlib';
 import * as fakeIndexedDb from 'fake-indexeddb';
 import { afterEach, describe, expect, test, vi } from 'vitest';
+import { pastVersion } from '#protocols/shared/checking/schedule.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { replaySavedRun } from '#runtime/replay/replay.ts';
@@ -103,12 +104,16 @@ const samples: [title: string, format: StoredFormat, open: OpenSample][] = [
   ['the disk of a seat', storedFormats.seatDisk, openSeat],
   ['a saved run', storedFormats.savedRun, (version) => playRun(runFile(version))],
   ['the file of a workshop', storedFormats.savedRun, playWorkshop],
-  ['a script that continues a saved run', storedFormats.savedRun, readPast],
+  ['a script that continues a saved run', { name: 'script', version: pastVersion }, readPast],
   ['a transcript', storedFormats.transcript, verifyHead],
   [
     'the link of a script',
     storedFormats.scriptLink,
-    (version) => parseScriptLink(`${version}.1`, linkPayloadOf({ unknown: 1 })),
+    // Only a link from before version 8 counts as older.
+    (version) => {
+      const named = version < storedFormats.scriptLink.version ? 7 : version;
+      return parseScriptLink(`${named}.1`, linkPayloadOf({ unknown: 1 }));
+    },
   ],
   [
     'the link of an agenda',

@@ -251,6 +251,9 @@ export type ScriptAction = ScriptStep extends infer S
 export const stepsAt = (at: number, ...actions: readonly ScriptAction[]): ScriptStep[] =>
   actions.map((action) => ({ ...action, at }));
 
+/** The format version of a world's `past`. Links and files hold it, so a past of this version must always open. */
+export const pastVersion = 4;
+
 /** What one replica of a real room had done before the simulation begins. */
 const pastIncarnationSchema = v.strictObject({
   id: replicaIdSchema,
@@ -324,7 +327,7 @@ export const worldSchema = v.strictObject({
   /** The world continues a real room: the initial state of its epoch, and one incarnation for each machine. */
   past: v.exactOptional(
     v.strictObject({
-      /** The format version of the saved run that this state comes from. */
+      /** See {@link pastVersion}. */
       version: countSchema,
       rights: initialRightsSchema,
       base: v.nullable(storeSnapshotSchema),

@@ -9,6 +9,7 @@ import { BadArgumentsError } from '../command-support.ts';
 import { parseIntegerOption, parseChoiceOption, type SeedRange } from '../options.ts';
 import { tacticNames } from '#runtime/simulator/faults/tactics/strategy.ts';
 import type { SimulationMode, SimulationRunOptions } from '#runtime/simulator/run.ts';
+import type { ParsedScript } from '#runtime/simulator/scripts/script-check.ts';
 import { readScriptFile } from './script-file.ts';
 
 type AnyBug = Bug<unknown, unknown, unknown>;
@@ -42,7 +43,7 @@ export interface SimulateArguments {
   /** Whether the checkers run. `null`: they do, unless more replicas are Byzantine than the protocol tolerates. */
   readonly checkers: 'on' | 'off' | null;
   /** The script to play instead of seeds. */
-  readonly played: { readonly file: string; readonly script: Script } | null;
+  readonly played: (ParsedScript & { readonly file: string }) | null;
   /** Processor time that the script may take. */
   readonly seconds: number;
 }
@@ -96,11 +97,12 @@ function scriptFileOf(options: SimulateOptions): SimulateArguments['played'] {
   if (file === undefined && options.seconds)
     throw new BadArgumentsError('--seconds goes with --script.');
   if (file === undefined) return null;
-  const script = readScriptFile(file);
+  const read = readScriptFile(file);
+  const { script } = read;
   if (protocol !== undefined && protocol !== script.protocol) {
     throw new BadArgumentsError(`${file} is a script for ${script.protocol}, not for ${protocol}.`);
   }
-  return { file, script };
+  return { ...read, file };
 }
 
 function planOf(harness: AnyHarness, options: SimulateOptions): CampaignPlan {

@@ -1,8 +1,8 @@
 /** Reads a script from a file, and plays it within a budget of time. */
-import type { Script } from '#protocols/shared/checking/schedule.ts';
 import {
   BadArgumentsError,
   processorTimeMs,
+  printWarning,
   readFileBounded,
   showPercent,
   createThreadStarter,
@@ -11,7 +11,8 @@ import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
 import { exceedsTimeBudget } from '#runtime/budget/time-budget.ts';
 import { summarizeScript } from '#runtime/simulator/campaign.ts';
 import type { SimulationRunOptions } from '#runtime/simulator/run.ts';
-import { parseScript } from '#runtime/simulator/scripts/script-check.ts';
+import { otherEndWarning, withEndDigest } from '#runtime/simulator/scripts/end-digest.ts';
+import { parseScript, type ParsedScript } from '#runtime/simulator/scripts/script-check.ts';
 import type { RunSummary } from '#runtime/simulator/summary.ts';
 import { checkContinuedScript } from '#runtime/simulator/scripts/dry-run.ts';
 
@@ -19,9 +20,9 @@ import { checkContinuedScript } from '#runtime/simulator/scripts/dry-run.ts';
  * Reads and validates a simulator script.
  * @throws BadArgumentsError if the file is not a valid script
  */
-export function readScriptFile(file: string): Script {
+export function readScriptFile(file: string): ParsedScript {
   const read = parseScript(readFileBounded(file, inputBudgets.json.charactersMax).toString());
-  if (read.ok) return read.script;
+  if (read.ok) return read;
   const verdict = read.isScript ? 'cannot be played' : 'is no script';
   throw new BadArgumentsError(`${file} ${verdict}: ${read.error}`);
 }
@@ -30,10 +31,13 @@ export function readScriptFile(file: string): Script {
 const sampleEvents = 5_000;
 const eventsPerProgress = 100;
 
-/** @throws OverBudgetError if the script takes, or is projected to take, more than `seconds` of processor time */
+/**
+ * Plays the script, and warns if it does not end as its digest says.
+ * @throws OverBudgetError if the script takes, or is projected to take, more than `seconds` of processor time
+ */
 export async function runScriptWithinBudget(
   options: SimulationRunOptions,
-  script: Script,
+  { script, endDigest }: ParsedScript,
   seconds: number,
 ): Promise<RunSummary> {
   const budgetMs = 1_000 * seconds;
@@ -66,5 +70,18 @@ export async function runScriptWithinBudget(
     if (exceedsTimeBudget(processorTimeMs() - begun, share, budgetMs)) throw tooLong;
     if (events % eventsPerProgress === 0) progress(reached);
   }
-  return summarizeScript({ ...options, spend }, script);
+  const summary = summarizeScript({ ...options, spend }, script);
+  const [failure] = summary.failures;
+  if (!endDigest && !failure) return summary;
+  try {
+    // The digest needs a run of its own, because the one above ends at a violation and obeys the command's options.
+    const stored = await withEndDigest(script, options.harness, { spend });
+    if (endDigest && endDigest !== stored.endDigest) printWarning(otherEndWarning);
+    if (failure) summary.failures[0] = { ...failure, script: stored };
+  } catch (error) {
+    if (!(error instanceof OverBudgetError)) throw error;
+    if (endDigest)
+      printWarning(`The script’s end was not compared with its digest. ${error.message}`);
+  }
+  return summary;
 }

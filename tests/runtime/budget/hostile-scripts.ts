@@ -1,12 +1,12 @@
 /** Scripts of strangers. */
 import { gzipSync } from 'node:zlib';
 import {
+  pastVersion,
   quietWorld,
   type Script,
   type ScriptStep,
   type ScriptWorld,
 } from '#protocols/shared/checking/schedule.ts';
-import { storedFormats } from '#runtime/version/formats.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { noRights } from '#protocols/shared/contract/service/rights.ts';
 
@@ -58,7 +58,7 @@ export function scriptWithPast(...events: readonly { type: string }[]): Script {
   });
   return scriptWith(
     { protocol: 'multipaxos' },
-    { past: { version: storedFormats.savedRun.version, rights: noRights, base: null, lives } },
+    { past: { version: pastVersion, rights: noRights, base: null, lives } },
   );
 }
 

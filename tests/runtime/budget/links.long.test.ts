@@ -1,6 +1,6 @@
 /** A link is refused before it plays, or ended while it plays, with one sentence. What Synod writes still opens. */
 import { describe, expect, test } from 'vitest';
-import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts';
+import { pastVersion, type Script, type ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import { protocolNames } from '#protocols/registry.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { exceedsTimeBudget, Stopwatch } from '#runtime/budget/time-budget.ts';
@@ -64,7 +64,7 @@ test.each<[string, string | Script, string]>([
     scriptWith(
       {},
       {
-        past: { version: storedFormats.savedRun.version, rights: noRights, base: null, lives: [] },
+        past: { version: pastVersion, rights: noRights, base: null, lives: [] },
       },
     ),
     'one past for each',

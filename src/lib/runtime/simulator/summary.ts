@@ -1,15 +1,15 @@
 /** The combined results of many runs. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
-import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { addFaultCounts, emptyFaultCounts, type FaultCounts } from './faults/counts.ts';
 import type { RunOutcome } from './run.ts';
+import type { StoredScript } from './scripts/script-check.ts';
 
 export interface SeedFailure {
   readonly nodes: number;
   readonly seed: number;
   readonly violation: Violation;
   /** The shortest script that still fails in the same way; `null` for failures after the first. */
-  readonly script: Script | null;
+  readonly script: StoredScript | null;
   /** The last events of that script, one line each. */
   readonly trace: readonly string[];
 }

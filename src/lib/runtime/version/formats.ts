@@ -15,8 +15,8 @@ export const storedFormats = {
   /** A saved run. This version also covers runs within a workshop's file, and the `past` of a script. */
   savedRun: { name: 'saved run', version: 5, oldest: 3 },
   transcript: { name: 'transcript', version: 3 },
-  /** A script in a URL. Raise the version also when the simulator plays the same script differently. */
-  scriptLink: { name: 'link', version: 8 },
+  /** A script in a URL. Links of version 8 and later must always open; a digest says whether they play the same. */
+  scriptLink: { name: 'link', version: 9 },
 } as const satisfies Record<string, StoredFormat>;
 
 /**

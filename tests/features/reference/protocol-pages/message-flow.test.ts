@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import { withEndDigest } from '#runtime/simulator/scripts/end-digest.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import {
   flowFaultsOf,
@@ -26,7 +27,7 @@ describe.each(protocolNames)('%s', (name) => {
   test.each(bySuiteSize({ quick: faults.slice(-1), full: faults }))(
     'with the fault “%s”, all that run decide',
     async (fault) => {
-      const { protocol, guide, flow } = await flowOf(name, fault);
+      const { protocol, harness, guide, flow } = await flowOf(name, fault);
       const running = flow.names.map((_, i) => i).filter((machine) => machine !== flow.crashed);
       expect(running).toHaveLength(flow.names.length - (fault === 'none' ? 0 : 1));
       expect(flow.steps.flatMap(({ deciders }) => deciders).toSorted((a, b) => a - b)).toEqual(
@@ -42,6 +43,7 @@ describe.each(protocolNames)('%s', (name) => {
         messageMeaningsIn(flow, protocol, guide).filter(({ meaning }) => meaning === ''),
       ).toEqual([]);
       expect(scriptLinkOf(flow.script)).toMatch(/^#\/run\//);
+      expect((await withEndDigest(flow.script, harness)).endDigest).toBe(flow.script.endDigest);
     },
   );
 });

@@ -1,11 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { figureEight } from '#protocols/raft/faults/schedules.ts';
+import { protocolNamed } from '#protocols/registry.ts';
+import { otherEndWarning, withEndDigest } from '#runtime/simulator/scripts/end-digest.ts';
+import type { StoredScript } from '#runtime/simulator/scripts/script-check.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { setupFromLink } from '#ui/screens/alone/scenarios.ts';
+import { SimulatedCluster } from '#ui/screens/alone/simulated-cluster.svelte.ts';
+import { linkPayloadOf } from '../../../runtime/budget/hostile-scripts.ts';
 import { playTimeline } from './timeline-helpers.ts';
 
 describe('a link', () => {
-  const partsOf = (script = figureEight) =>
+  const partsOf = (script: StoredScript = figureEight) =>
     (scriptLinkOf(script) ?? '').split('/').slice(2) as [string, string];
   const [version, code] = partsOf();
 
@@ -17,11 +22,35 @@ describe('a link', () => {
     });
   });
 
-  test('names the version that it needs', async () => {
-    expect((await setupFromLink('1.1', code)).warning).toContain(
-      `needs version 1.1, and this page has ${version}`,
-    );
+  test('warns of its version only if it is older than 0.6.0', async () => {
+    expect((await setupFromLink('7.3', code)).warning).toContain('older than Synod 0.6.0');
+    for (const other of ['8.1', '9.99', '10.1']) {
+      expect((await setupFromLink(other, code)).warning).toBe('');
+    }
   });
+
+  test('warns only if its script ends otherwise than its digest says', async () => {
+    async function problemOf(script: StoredScript): Promise<string> {
+      const cluster = new SimulatedCluster();
+      await cluster.open(setupFromLink(...partsOf(script)));
+      cluster.close();
+      return cluster.problem;
+    }
+    const harness = await protocolNamed('raft').harness();
+    // The steps go on after this moment, as in a link to the past of a branch.
+    const shared = await withEndDigest({ ...figureEight, until: figureEight.until >> 1 }, harness);
+    expect(await problemOf(figureEight)).toBe('');
+    expect(await problemOf(shared)).toBe('');
+    expect(await problemOf((await playTimeline(figureEight)).storedScript)).toBe('');
+    const steps = shared.steps.filter(({ type }) => type !== 'request');
+    expect(await problemOf({ ...shared, steps })).toBe(otherEndWarning);
+  });
+
+  test.each([{ endDigest: 'call 555 0100' }, { view: 'elsewhere' }])('with %j is damaged', (odd) =>
+    expect(setupFromLink(version, linkPayloadOf({ ...figureEight, ...odd }))).rejects.toThrow(
+      'damaged',
+    ),
+  );
 
   test('says why it cannot be played', async () => {
     for (const broken of [code.slice(9), code.slice(0, 99), '', '%']) {

@@ -18,6 +18,8 @@ import {
 } from '#protocols/registry.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
+import { endDigestOf } from '#runtime/simulator/scripts/end-digest.ts';
+import type { StoredScript } from '#runtime/simulator/scripts/script-check.ts';
 import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
 import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
 
@@ -60,7 +62,7 @@ export interface MessageFlow {
   readonly crashed: number | null;
   readonly steps: readonly FlowStep[];
   /** The script of the whole run. Its playback pauses where the diagram's first step begins. */
-  readonly script: Script;
+  readonly script: StoredScript;
 }
 
 /** The faults that the diagram offers. A leader crash is offered only with a log: other protocols elect no new leader. */
@@ -94,6 +96,7 @@ export function recordMessageFlow(
     const asked = instances.inputs === 'all' ? running : [first];
     run.act(...asked.map((machine) => ({ type: 'propose', machine, value: 1 }) as const));
   } else run.write(crashed === contact ? last : contact, 'pizza');
+  const endDigest = run.finishTick();
   run.playUntil(
     () => simulation.clients.unanswered() === 0 && running.every((one) => run.decided.has(one)),
   );
@@ -103,7 +106,7 @@ export function recordMessageFlow(
     leader: terms.roleLegend.leader === null ? null : first,
     crashed,
     steps: stepsOf(run.sent, run.decided),
-    script: { ...run.script, until },
+    script: { ...run.script, until, endDigest },
   };
 }
 
@@ -212,6 +215,12 @@ class FlowRecorder {
 
   write(client: number, value: string): void {
     this.act({ type: 'request', client, command: { op: 'put', key: 'lunch', value } });
+  }
+
+  /** Plays the events of the present tick, and returns the digest of a script that ends there. */
+  finishTick(): string {
+    this.#wait(1);
+    return endDigestOf(this.#playback);
   }
 
   playUntil(isDone: () => boolean): void {

@@ -1,6 +1,7 @@
 /** Parses an untrusted script, and checks its static limits (T9). `work-meter.ts` checks the rest while it plays. */
 import * as v from 'valibot';
 import {
+  pastVersion,
   scriptSchema,
   type Script,
   type ScriptStep,
@@ -11,7 +12,7 @@ import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switche
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets, formatThousands, formatMebibytes } from '#runtime/budget/limits.ts';
-import { formatVersionProblem, storedFormats } from '#runtime/version/formats.ts';
+import { formatVersionProblem } from '#runtime/version/formats.ts';
 
 const budget = inputBudgets.script;
 /** The maximum length of untrusted text that an error message quotes. */
@@ -20,14 +21,34 @@ const quotedCharactersMax = 80;
 const short = (text: string, charactersMax = quotedCharactersMax): string =>
   text.length > charactersMax ? `${text.slice(0, charactersMax)}…` : text;
 
+/** The views in which a link can open its run: a tab of the inspector, or the check of the clients' answers. */
+const scriptViews = ['log', 'events', 'steps', 'answers'] as const;
+export type ScriptView = (typeof scriptViews)[number];
+
+/** A script as a link or a file holds it. */
+const storedScriptSchema = v.strictObject({
+  ...scriptSchema.entries,
+  /** The digest of the cluster at tick `until`, from `end-digest.ts`. Scripts of 0.6.0 and handwritten ones have none. */
+  endDigest: v.optional(v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/))),
+  view: v.optional(v.picklist(scriptViews)),
+});
+export type StoredScript = v.InferOutput<typeof storedScriptSchema>;
+
+/** The script is kept apart from its digest, so that no changed copy of it inherits the digest. */
+export interface ParsedScript {
+  readonly script: Script;
+  readonly endDigest: string | undefined;
+  readonly view: ScriptView | undefined;
+}
+
 export type ScriptParseResult =
-  | { readonly ok: true; readonly script: Script }
+  | ({ readonly ok: true } & ParsedScript)
   /** `error` is a clause, meant to follow a colon in a message. `isScript`: whether the text looks like a script. */
   | { readonly ok: false; readonly isScript: boolean; readonly error: string };
 
 const tooManySteps = `it has more than ${formatThousands(budget.stepsMax)} steps.`;
 
-/** Matches any script that continues a saved run, whatever the version of that run's format. */
+/** Matches any script that continues a saved run, whatever the version of its past. */
 const withPastSchema = v.object({
   world: v.object({ past: v.object({ version: v.optional(v.unknown()) }) }),
 });
@@ -46,19 +67,20 @@ export function parseScript(text: string): ScriptParseResult {
   }
   const mismatch =
     v.is(withPastSchema, value) &&
-    formatVersionProblem(storedFormats.savedRun, value.world.past.version);
+    formatVersionProblem({ name: 'script', version: pastVersion }, value.world.past.version);
   if (mismatch)
     return { ok: false, isScript: true, error: `it continues a saved run. ${mismatch}` };
-  const checked = v.safeParse(scriptSchema, value, { abortEarly: true });
+  const checked = v.safeParse(storedScriptSchema, value, { abortEarly: true });
   if (!checked.success) {
     const [issue] = checked.issues;
     const place = short(v.getDotPath(issue) ?? 'the whole');
     return { ok: false, isScript: false, error: `${place}: ${short(issue.message, 400)}` };
   }
-  const script = checked.output;
+  const { endDigest, view, ...script } = checked.output;
   const error = scriptProblem(script);
   if (error !== null) return { ok: false, isScript: true, error };
-  return { ok: true, script: { ...script, title: short(script.title, budget.titleCharactersMax) } };
+  const title = short(script.title, budget.titleCharactersMax);
+  return { ok: true, script: { ...script, title }, endDigest, view };
 }
 
 /** Why `script` cannot be played, as a sentence; `null` if it can. */

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { getAbortSignal } from 'svelte';
+  import { withEndDigest } from '#runtime/simulator/scripts/end-digest.ts';
   import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import { downloadFile } from '#ui/base/kit/download.ts';
@@ -10,10 +12,14 @@
   /** Lets the user share a simulated run as a link, an iframe or a file. */
   const { cluster }: { readonly cluster: SimulatedCluster } = $props();
   const { title } = $derived(cluster.scenario);
-  const script = $derived({ ...cluster.timeline.script, title });
-  const moment = $derived(
-    scriptLinkOf({ ...script, until: Math.floor(cluster.timeTravel.position) }),
-  );
+  const until = $derived(Math.floor(cluster.timeTravel.position));
+  // The timeline is usually past this moment, so the script plays once more to get the moment's digest.
+  const moment = $derived.by(async () => {
+    const script = { ...cluster.timeline.script, title, until };
+    if (!scriptLinkOf(script)) return null;
+    const signal = getAbortSignal();
+    return scriptLinkOf(await withEndDigest(script, cluster.timeline.harness, { signal }));
+  });
 
   /**
    * The URL hash of the unchanged scenario or *Try alone* run, else `null`. Only a scenario's own URL includes its
@@ -23,6 +29,7 @@
   let isFromStart = $state(location.hash.startsWith('#/scenarios/'));
 
   function save() {
+    const script = { ...cluster.timeline.storedScript, title };
     const file = new Blob([`${JSON.stringify(script, null, 2)}\n`], { type: 'application/json' });
     downloadFile(file, `synod-${script.protocol}.json`);
   }
@@ -38,14 +45,22 @@
 {/if}
 {#if start && isFromStart}
   <ShareFields hash={start} {title} label="This link opens it from the start" />
-{:else if moment}
-  <ShareFields
-    hash={moment}
-    {title}
-    label="This link plays this branch again, and stops at this moment"
-  />
 {:else}
-  <p>This run is too long for a link. You can save it as a script.</p>
+  {#await moment}
+    <p role="status">Preparing the link…</p>
+  {:then hash}
+    {#if hash}
+      <ShareFields
+        {hash}
+        {title}
+        label="This link plays this branch again, and stops at this moment"
+      />
+    {:else}
+      <p>This run is too long for a link. You can save it as a script.</p>
+    {/if}
+  {:catch}
+    <p role="alert">The link could not be made. You can save the run as a script.</p>
+  {/await}
 {/if}
 <p class="small">
   <Text value="The state at event {cluster.event} has the digest" />

@@ -28,10 +28,10 @@
   // lose it.
   $effect(() => {
     if (!cluster?.branch || cluster.branch.script.world.past) return;
-    const { branch, scenario } = cluster;
+    const { branch, scenario, timeline } = cluster;
     const isChanged =
       branch.number > 1 || branch.script.steps.length > scenario.script.steps.length;
-    const link = isChanged && scriptLinkOf({ ...branch.script, title: scenario.title });
+    const link = isChanged && scriptLinkOf({ ...timeline.storedScript, title: scenario.title });
     // Debounce the update, because browsers rate-limit `replaceState`.
     const timer = setTimeout(() => link && replaceState(link, {}), 400);
     return () => clearTimeout(timer);

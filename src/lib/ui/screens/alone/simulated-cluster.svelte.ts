@@ -18,6 +18,8 @@ import {
   Stopwatch,
 } from '#runtime/budget/time-budget.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import { otherEndWarning } from '#runtime/simulator/scripts/end-digest.ts';
+import type { ScriptView } from '#runtime/simulator/scripts/script-check.ts';
 import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 import { type DrawnLie, drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
@@ -47,6 +49,10 @@ export interface SimulationSetup {
   readonly machine?: number;
   /** A warning to show when the cluster opens. */
   readonly warning?: string;
+  /** The digest that the script's end had when it was shared. If it has another now, the cluster warns. */
+  readonly endDigest?: string | undefined;
+  /** The view that shows what the link is about. */
+  readonly view?: ScriptView | undefined;
   /** Vets an untrusted script, and rejects with the reason if the page must not play it. Absent for our own scripts. */
   readonly check?: (supervision: SuperviseOptions<number>) => Promise<void>;
 }
@@ -67,6 +73,8 @@ export class SimulatedCluster {
   /** Whether the stage shows only what the selected `machine` can know. */
   isSubjective = $state(false);
   isByHand = $state(false);
+  /** The view in which the screen opens, if the setup names one. */
+  firstView: ScriptView | undefined;
   /** The state that an epoch without a log passes on to the next. */
   carriedStore = $state.raw<StoreView | null>(null);
   /** The progress of the running long computation, from 0 to 1; `null` if none is running. */
@@ -144,7 +152,7 @@ export class SimulatedCluster {
   /** Starts a new epoch from `setup`. Before the first epoch has started, only `progress` and `problem` may be read. */
   open(setup: SimulationSetup | Promise<SimulationSetup>): Promise<void> {
     return this.#change(async () => {
-      const { scenario, at, machine = 0, warning = '', check } = await setup;
+      const { scenario, at, machine = 0, warning = '', endDigest, view, check } = await setup;
       const { script, versions } = scenario;
       await check?.({ signal: this.#work.signal, onProgress: (share) => (this.progress = share) });
       const timeline = await this.#simulate(
@@ -154,6 +162,7 @@ export class SimulatedCluster {
       const epoch = this.epochs.length;
       this.epochs = [...this.epochs, scenario];
       this.machine = machine;
+      this.firstView = view;
       this.#show(this.#addBranch(epoch, timeline.script), timeline);
       for (const { steps, at: until } of versions[0]?.stops ?? []) {
         if (steps) this.#addBranch(epoch, { ...script, steps: [...steps], until });
@@ -165,7 +174,8 @@ export class SimulatedCluster {
       this.timeTravel.closeBar();
       this.timeTravel.rate = script.world.pace ? 1 : 0.1;
       this.isByHand = this.frame.isFrozen && !scenario.showsPicture;
-      this.problem = warning;
+      const endsOtherwise = endDigest && timeline.endDigest && endDigest !== timeline.endDigest;
+      this.problem = endsOtherwise ? otherEndWarning : warning;
       if (at === 'running') this.timeTravel.toggle();
     });
   }

@@ -15,6 +15,8 @@ import { sumMessageTotals } from '#runtime/host/message-tally.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { describeStepInput, type RecordedStep } from '#runtime/replay/recorded-step.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import { endDigestOf } from '#runtime/simulator/scripts/end-digest.ts';
+import type { StoredScript } from '#runtime/simulator/scripts/script-check.ts';
 import { runTooBusyError } from '#runtime/simulator/scripts/work-meter.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
@@ -53,6 +55,8 @@ export class SimulationTimeline {
   onEvent?: (event: TraceEvent<unknown, unknown>) => void;
   /** Why the run ended early, as a sentence; empty if it did not. */
   problem = '';
+  /** The digest of the cluster at the script's own end; `null` unless {@link play} got there. */
+  endDigest: string | null = null;
   /** How long one chunk of work may block the page, in ms. A worker may raise this limit. */
   stallMsMax: number = inputBudgets.stallMsMax;
   /** Measures how long the current chunk of work has blocked the page. */
@@ -129,6 +133,12 @@ export class SimulationTimeline {
     return { ...this.#script, steps: [...this.#script.steps], until: this.now };
   }
 
+  /** {@link script} with the digest of the current tick, for a link or a file. */
+  get storedScript(): StoredScript {
+    // An aborted tick is played only in part, so nobody could reproduce its digest.
+    return this.problem ? this.script : { ...this.script, endDigest: endDigestOf(this.#playback) };
+  }
+
   get run(): StageHistory {
     const events = this.observer.eventLog.lines;
     return {
@@ -187,7 +197,10 @@ export class SimulationTimeline {
     const end = Math.max(until, steps.at(-1)?.at ?? 0);
     const isGoingOn = () =>
       this.#playback.next <= end || this.#playback.convergence !== null || this.#isSettling;
-    while (!this.isFull && isGoingOn()) {
+    const noteEnd = () => {
+      if (this.#playback.next > until) this.endDigest ??= endDigestOf(this.#playback);
+    };
+    for (noteEnd(); !this.isFull && isGoingOn(); noteEnd()) {
       const events = this.#events();
       while (true) {
         this.#stall.reset();

@@ -2,6 +2,7 @@
 import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
 import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
 import {
+  pastVersion,
   stepsAt,
   type ScriptAction,
   type PastIncarnation,
@@ -16,7 +17,6 @@ import type { ReplayedRun } from '#runtime/replay/replay.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { clusterSetup, scenarioOf } from '#ui/screens/alone/scenarios.ts';
 import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
-import { storedFormats } from '#runtime/version/formats.ts';
 import { readRecordingLines } from '#runtime/replay/recording-lines.ts';
 
 /** How far past the chosen moment we search for the arrival of messages in flight, in ms. */
@@ -77,7 +77,7 @@ export async function setupFromSavedRun(
     nodes: ids.length,
   }).scenario;
   const past = {
-    version: storedFormats.savedRun.version,
+    version: pastVersion,
     rights: epochSettingOf(genesis).rights,
     base: base ?? null,
     lives: await pastsOf(file, ids, newest),

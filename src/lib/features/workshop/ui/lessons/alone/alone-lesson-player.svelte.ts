@@ -52,7 +52,7 @@ export class AloneLessonPlayer implements LessonActions {
     const { phase, isHidden } = this.present;
     const isStill =
       phase === 'result' || phase === 'verdict' || this.isPaused || this.isLookingBack;
-    return !isStill || isHidden || application ? null : scriptLinkOf(timeline.script);
+    return !isStill || isHidden || application ? null : scriptLinkOf(timeline.storedScript);
   });
 
   readonly traffic: ClusterTraffic = $derived.by(() => {

@@ -1,6 +1,5 @@
 /** The comparison of protocols: reached from the first page, with its own link, and each figure opens its run. */
 import { expectAccessible } from '../helpers/axe.ts';
-import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { press } from '../helpers/room.ts';
 
@@ -22,8 +21,13 @@ test('four protocols play one script, and a figure opens its run', async ({ page
       .last(),
   );
   await expect(page.getByText('Zab: the leader crashes')).toBeVisible({ timeout: 60_000 });
-  await openDetails(page, 'Events');
   await expect(page.getByRole('log', { name: 'Events' })).toContainText('Ben leads epoch 2');
+
+  await page.goto('/#/compare/last-car/3/noconsensus');
+  await press(page.getByRole('link', { name: 'Not all' }));
+  const witness = page.getByRole('list', { name: 'Operations that no order explains' });
+  await expect(witness).toContainText('cannot be explained', { timeout: 60_000 });
+  await expect(page.getByRole('alert', { name: 'A problem' })).toBeHidden();
 });
 
 test('one link compares PBFT, Tendermint and HotStuff', async ({ page }) => {

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import { variantNamed } from '#protocols/shared/checking/harness.ts';
 import { defaultComparison, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
-import { parseScriptLink } from '#runtime/simulator/scripts/script-link.ts';
+import { endDigestOf } from '#runtime/simulator/scripts/end-digest.ts';
+import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import {
   measureProtocol,
   type ProtocolMeasurements,
@@ -18,7 +18,12 @@ import {
   parseComparisonPath,
   comparisonRowTitles,
 } from '#features/reference/explore/comparison/side-by-side.ts';
-import { singleDecisionColumn } from '#features/reference/explore/comparison/single-decisions.ts';
+import {
+  singleDecisionColumn,
+  singleDecisionProtocols,
+} from '#features/reference/explore/comparison/single-decisions.ts';
+import { nonEmpty, present } from '../../../setup/present.ts';
+import { claims, openLink, parseLink } from './cell-claims.ts';
 import { isFullSize, bySuiteSize } from '../../../setup/suite-size.ts';
 
 async function measureAnew(name: ProtocolName, path: string, bug: string | null) {
@@ -137,27 +142,57 @@ describe('the scripts, under Raft', () => {
 
   test('a planted bug shows in what held', async () => {
     const run = await measured('raft', 'power-cut/3', 'entries-not-persisted');
-    expect(cellOf(run, 'What held')).toMatchObject({ text: 'Not all', tone: 'fail' });
-  });
-
-  test('the link of the longest stop opens the same run where the stop begins', async () => {
-    const run = await measured('raft', 'leader-crashes/3');
-    const [, , version = '', code = ''] = cellOf(run, 'Longest stop')?.href?.split('/') ?? [];
-    const { script } = parseScriptLink(version, code);
-    const playback = playbackOf(script, await protocolNamed('raft').harness());
-    playback.simulation.start();
-    const commitsBefore = (at: number) => {
-      while (playback.next < at) playback.runNext();
-      return playback.simulation.monitor.applied.length;
-    };
-    const begin = script.until;
-    const end = script.until + run.stop.ticks;
-    const [before, first, last, after] = [begin, begin + 1, end, end + 1].map(commitsBefore);
-    expect(first).toBeGreaterThan(before as number);
-    expect(last).toBe(first);
-    expect(after).toBeGreaterThan(last as number);
+    const cell = present(cellOf(run, 'What held'));
+    expect(cell).toMatchObject({ text: 'Not all', tone: 'fail' });
+    const { script, view } = parseLink(cell.href);
+    const bug = 'entries-not-persisted';
+    const { playback } = await openLink(scriptLinkOf({ ...script, bug }));
+    const earlier = await openLink(scriptLinkOf({ ...script, bug, until: script.until - 1 }));
+    expect(view).toBe('events');
+    expect(playback.simulation.monitor.violation).not.toBeNull();
+    expect(earlier.playback.simulation.monitor.violation).toBeNull();
   });
 });
+
+const tableCases = bySuiteSize<readonly (readonly [ProtocolName, string])[]>({
+  quick: [
+    ['raft', 'leader-crashes/4'],
+    ['noconsensus', 'last-car/3'],
+  ],
+  full: [
+    ...comparableProtocols.flatMap((name) =>
+      ['leader-crashes/4', 'last-car/4'].map((path) => [name, path] as const),
+    ),
+    ...comparisonFaults.map(({ name }) => ['raft', `${name}/3`] as const),
+  ],
+});
+
+test.each(tableCases)('%s, %s: each cell opens where its claim can be seen', async (name, path) => {
+  const column = comparisonColumnOf([await measured(name, path)]);
+  expect(Object.keys(claims)).toEqual(comparisonRowTitles.map(({ title }) => title));
+  for (const [row, expectClaim] of nonEmpty([...Object.values(claims).entries()])) {
+    const cell = present(column[row]);
+    const opened = await openLink(cell.href);
+    expect(endDigestOf(opened.playback)).toBe(opened.endDigest);
+    expectClaim(cell, opened, parseComparisonPath(path).fault);
+  }
+});
+
+test.each(bySuiteSize({ quick: ['benor'] as ProtocolName[], full: singleDecisionProtocols(4) }))(
+  '%s: each cell of a single decision opens at the decision',
+  async (name) => {
+    const column = singleDecisionColumn(await protocolNamed(name).harness(), 4);
+    for (const { href, text } of nonEmpty(column.flatMap(({ all = [] }) => all))) {
+      const { playback, view, endDigest } = await openLink(href);
+      const { simulation } = playback;
+      const isDecided = simulation.machines.every(
+        ({ isUp }, i) => !isUp || simulation.summary(i)?.commitIndex,
+      );
+      expect([view, isDecided]).toEqual(['steps', text !== 'never']);
+      expect(endDigestOf(playback)).toBe(endDigest);
+    }
+  },
+);
 
 test('an address gives its comparison, and a broken one gives the defaults', () => {
   const chosen = {

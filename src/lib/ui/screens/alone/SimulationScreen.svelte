@@ -1,6 +1,7 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, tick } from 'svelte';
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
+  import type { ScriptView } from '#runtime/simulator/scripts/script-check.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import { media } from '#ui/base/kit/styles/media.ts';
@@ -11,7 +12,10 @@
   import Ring from '#ui/cluster/stage/ring/Ring.svelte';
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import Dock from '#ui/panels/controls/Dock.svelte';
-  import { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
+  import {
+    InspectorState,
+    type InspectorTab,
+  } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
   import ManualStepTable from './by-hand/ManualStepTable.svelte';
   import { simulatedControlsView } from './controls-view.ts';
@@ -45,6 +49,22 @@
   let layout: RoomLayout;
   let replicaDock = $state<Dock>();
   let sheet = $state<SimulationSheet | null>(null);
+
+  const viewTabs: Readonly<Record<ScriptView, InspectorTab>> = {
+    log: 'Log',
+    events: 'Events',
+    steps: 'Steps',
+    answers: 'Measured',
+  };
+  // A link that names a view is about what that view shows. So it opens also on a phone, but is not kept as a preference.
+  onMount(async () => {
+    const { firstView } = cluster;
+    if (!firstView) return;
+    inspector.tab = viewTabs[firstView];
+    inspector.isOpen = true;
+    await tick();
+    if (firstView === 'answers' && !protocol.instances) detailsPanel?.checkAnswers(false);
+  });
 
   function onSheet(next: SimulationSheet) {
     timeTravel.show(timeTravel.position);

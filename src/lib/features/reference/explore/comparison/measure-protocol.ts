@@ -3,6 +3,7 @@
  * resolves to machines. Every measurement comes with the time at which the run shows it.
  */
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
 import {
   quietWorld,
   stepsAt,
@@ -16,7 +17,9 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { sumMessageTotals, type MessageTotals } from '#runtime/host/message-tally.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { checkClientAnswers } from '#runtime/simulator/checks/history.ts';
+import { endDigestsAt } from '#runtime/simulator/scripts/end-digest.ts';
 import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
+import type { ScriptView, StoredScript } from '#runtime/simulator/scripts/script-check.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 import type { ComparisonFault } from './faults.ts';
 import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
@@ -44,7 +47,7 @@ export interface ComparisonPlan {
   readonly seed: number;
 }
 
-/** The number of messages between replicas for each message name, and the time of the first message. */
+/** The number of messages between replicas for each message name, and the time at which the last one arrives. */
 export interface MessageCountsByName {
   readonly at: Ticks;
   readonly byName: MessageTotals;
@@ -57,11 +60,31 @@ export interface CarBuyerResult {
   readonly waitedTicks: Ticks | null;
 }
 
-export interface ProtocolMeasurements {
+/** The machine that led just before tick `at`; -1 for no leader. */
+interface LeaderSample {
+  readonly at: Ticks;
+  readonly machine: number;
+}
+
+/** The tick at which a run shows a figure, and the view that shows it. */
+interface FigureMoment {
+  readonly at: Ticks;
+  readonly view: ScriptView;
+}
+
+export interface ProtocolMeasurements extends Measurements {
+  /** For each figure, the script that opens the run where the figure can be seen. */
+  readonly links: Readonly<Record<FigureName, StoredScript>>;
+}
+
+export type FigureName = keyof ReturnType<typeof momentsOf>;
+
+interface Measurements {
   /** The script that replays this run, with the same result on every device. */
   readonly script: Script;
   /** The cost of a single command to an idle leader: its messages, and the latency until one and until all execute it. */
-  readonly alone: MessageCountsByName & { readonly firstTicks: Ticks; readonly allTicks: Ticks };
+  readonly alone: MessageCountsByName &
+    Readonly<Record<'askedAt' | 'firstTicks' | 'allTicks', Ticks>>;
   /** The mean messages per command while a client streams commands to the leader, before the fault. */
   readonly streamed: MessageCountsByName;
   /** The longest time in which no replica executed a new command, from the fault on. */
@@ -69,11 +92,11 @@ export interface ProtocolMeasurements {
   /** The number of commands that were executed during the fault. `at` is the time at which the fault ended. */
   readonly meanwhile: { readonly at: Ticks; readonly commands: number };
   /** All gaps between new commands that exceed `stopTicks`. With rotating leaders, one crashed replica causes many. */
-  readonly stops: readonly ProtocolMeasurements['stop'][];
+  readonly stops: readonly Measurements['stop'][];
   /** The recovery messages: those from the fault to the end of the longest stall, except kinds used before the fault. */
   readonly extra: MessageCountsByName;
-  /** The leader's machine when the fault began, and when the longest commit gap ended; -1 for no leader. */
-  readonly leaders: readonly [number, number];
+  /** The leader when the fault began, and when the longest commit gap ended. */
+  readonly leaders: readonly [LeaderSample, LeaderSample];
   /** Whether leadership rotates: every machine was the leader at some time before the fault. */
   readonly takesTurns: boolean;
   /** The results of the two car buyers, the minority side of the partition first. Empty if the script has no buyers. */
@@ -82,6 +105,26 @@ export interface ProtocolMeasurements {
   readonly held: Readonly<
     Record<'invariants' | 'linearizable' | 'judged' | 'answered' | 'equal', boolean>
   >;
+  readonly heldMoment: FigureMoment;
+}
+
+/** A figure can be seen once all that it counts has happened. */
+function momentsOf({ heldMoment, stop, stops, meanwhile, leaders, ...run }: Measurements) {
+  const endOf = ({ at, ticks }: Measurements['stop']) =>
+    ({ at: at + ticks, view: 'events' }) as const;
+  const { askedAt, firstTicks, allTicks } = run.alone;
+  const delayTicks = [allTicks, firstTicks].find(Number.isFinite) ?? quietTicks;
+  return {
+    held: heldMoment,
+    stop: endOf(stop),
+    stops: endOf(stops.at(-1) ?? stop),
+    meanwhile: { at: meanwhile.at - 1, view: 'log' },
+    leaders: { at: leaders[1].at - 1, view: 'events' },
+    extra: { at: run.extra.at, view: 'steps' },
+    streamed: { at: run.streamed.at, view: 'steps' },
+    alone: { at: run.alone.at, view: 'steps' },
+    delays: { at: askedAt + delayTicks, view: 'steps' },
+  } satisfies Record<string, FigureMoment>;
 }
 
 /** Plays the script. It yields from time to time, so that a page can draw. */
@@ -89,9 +132,27 @@ export function* measureProtocol(
   harness: AnyHarness,
   plan: ComparisonPlan,
 ): Generator<void, ProtocolMeasurements> {
+  const measured = yield* measure(harness, plan);
+  const { script } = measured;
+  const moments = Object.entries(momentsOf(measured));
+  // The moments are known only now, so their digests take a second run. Nobody lies in it, and it is checked already.
+  const ends = moments.map(([, { at }]) => at);
+  const digests = yield* endDigestsAt(ends, script, harness, {
+    checkers: 'off',
+    hasForensics: false,
+  });
+  const links = moments.map(([name, { at, view }]) => {
+    // The diagram of steps shows the end of all that was simulated, so its script must not go on.
+    const steps = script.steps.filter((step) => view !== 'steps' || step.at <= at);
+    return [name, { ...script, steps, until: at, view, endDigest: digests.get(at) }];
+  });
+  return { ...measured, links: Object.fromEntries(links) as ProtocolMeasurements['links'] };
+}
+
+function* measure(harness: AnyHarness, plan: ComparisonPlan): Generator<void, Measurements> {
   const run = new ComparisonRun(harness, plan);
   const { simulation, sent, executed } = run;
-  const { clients, monitor, machines, queue } = simulation;
+  const { clients, machines, queue } = simulation;
   const isAnswered = () => clients.unanswered() === 0;
   const count = messageCounter(sent);
   const decides = ({ isForDecision }: SentMessage) => isForDecision;
@@ -106,7 +167,7 @@ export function* measureProtocol(
   const times = executed.filter(({ at }) => at >= askedAt).map(({ at }) => at - askedAt);
   const firstTicks = times[0] ?? Infinity;
   const allTicks = times[plan.nodes - 1] ?? Infinity;
-  const alone = { ...count(askedAt, queue.now, decides), firstTicks, allTicks };
+  const alone = { ...count(askedAt, queue.now, decides), askedAt, firstTicks, allTicks };
 
   const streamAt = queue.now;
   yield* run.stream(run.fromLeader()[0] as number, 30 * roundTicks, roundTicks);
@@ -133,8 +194,7 @@ export function* measureProtocol(
   const end = stop.at + stop.ticks + 1;
   const faultEnd = faultAt + plan.fault.ticks;
   const commands = firstTimes.filter((at) => at >= faultAt && at < faultEnd).length;
-  const leaderAt = (at: Ticks) => run.leaders.find((one) => one.at >= at)?.machine ?? -1;
-  const verdict = checkClientAnswers(simulation);
+  const leaderAt = (at: Ticks) => run.leaders.find((one) => one.at >= at) ?? { at, machine: -1 };
   return {
     script: run.script,
     alone,
@@ -146,14 +206,32 @@ export function* measureProtocol(
     extra: count(faultAt, end, ({ kind }) => !usual.has(kind)),
     leaders: [leaderAt(faultAt), leaderAt(end)],
     buyers: buyersIn(simulation),
-    held: {
-      invariants: monitor.violation === null,
-      linearizable: typeof verdict !== 'object',
-      judged: verdict !== 'open',
-      answered: isAnswered(),
-      equal: isEqual(),
-    },
+    ...verdictOf(run, { answered: isAnswered(), equal: isEqual() }),
   };
+}
+
+/** Judges a finished run. If several properties fail, the moment shows the first of them. */
+function verdictOf(
+  { simulation, violatedAt }: ComparisonRun,
+  end: Pick<Measurements['held'], 'answered' | 'equal'>,
+): Pick<Measurements, 'held' | 'heldMoment'> {
+  const verdict = checkClientAnswers(simulation);
+  const linearizable = typeof verdict !== 'object';
+  const judged = verdict !== 'open';
+  const held = { invariants: violatedAt === null, linearizable, judged, ...end };
+  const shown = (view: ScriptView, at = simulation.queue.now) => ({
+    held,
+    heldMoment: { at, view },
+  });
+  if (violatedAt !== null) return shown('events', violatedAt);
+  if (!linearizable) {
+    const order = checkLinearizability(simulation.clients.history);
+    // An answer may contradict only the log. The page reports that as a violation.
+    if (order.verdict !== 'violation') return shown('events');
+    return shown('answers', Math.max(...order.witness.map(({ answeredAt }) => answeredAt ?? 0)));
+  }
+  if (judged && !end.answered) return shown('events');
+  return shown(judged && !end.equal ? 'log' : 'answers');
 }
 
 /** Returns a function that counts the messages from `from` up to `to` by name, and divides the sums by `per`. */
@@ -167,7 +245,7 @@ function messageCounter(sent: readonly SentMessage[]) {
     const all = sent.filter((one) => one.at >= from && one.at < to && isCounted(one));
     const sums = Object.entries(sumMessageTotals(all.map(({ name }) => ({ [name]: 1 }))));
     const byName = Object.fromEntries(sums.map(([name, sum]) => [name, sum / per]));
-    return { at: all[0]?.at ?? from, byName };
+    return { at: (all.at(-1)?.at ?? from) + messageDelayTicks, byName };
   };
 }
 
@@ -180,7 +258,7 @@ function buyersIn({ clients }: Simulation): CarBuyerResult[] {
 }
 
 /** The gaps between `times` that end after `from`. */
-function gapsIn(times: readonly Ticks[], from: Ticks): ProtocolMeasurements['stop'][] {
+function gapsIn(times: readonly Ticks[], from: Ticks): Measurements['stop'][] {
   return times.flatMap((end, i) => {
     const at = times[i - 1] ?? 0;
     return end > from ? { at, ticks: end - at } : [];
@@ -202,7 +280,9 @@ class ComparisonRun {
   readonly sent: SentMessage[] = [];
   /** When a replica executed a command, and whether it was the first to reach that index. */
   readonly executed: { readonly at: Ticks; readonly isFirst: boolean }[] = [];
-  readonly leaders: { readonly at: Ticks; readonly machine: number }[] = [];
+  readonly leaders: LeaderSample[] = [];
+  /** The tick at which an invariant was first violated. */
+  violatedAt: Ticks | null = null;
   readonly #script: Script & { readonly steps: ScriptStep[] };
   readonly #playback: ScriptPlayback;
   readonly #protocol: AnyHarness['protocol'];
@@ -316,9 +396,12 @@ class ComparisonRun {
    * run before those events, as in a replay.
    */
   *wait(ticks: Ticks): Generator<void> {
-    const { queue } = this.simulation;
+    const { queue, monitor } = this.simulation;
     const until = queue.now + ticks;
-    while (this.#playback.next < until) this.#playback.runNext();
+    while (this.#playback.next < until) {
+      this.#playback.runNext();
+      if (monitor.violation) this.violatedAt ??= queue.now;
+    }
     queue.now = until;
     this.leaders.push({ at: until, machine: this.simulation.leader() });
     yield;

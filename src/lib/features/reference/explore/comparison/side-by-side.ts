@@ -13,8 +13,8 @@ import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import {
   messageDelayTicks,
   type CarBuyerResult,
+  type FigureName,
   type ProtocolMeasurements,
-  type MessageCountsByName,
 } from './measure-protocol.ts';
 import { comparisonFaults, lastCarFault, type ComparisonFault } from './faults.ts';
 import { endpointNameIn } from '#ui/screens/alone/script-text.ts';
@@ -65,7 +65,7 @@ export function parseComparisonPath(path: string): ComparisonConfig {
 
 export interface LinkedMeasurement {
   readonly text: string;
-  /** A link that opens the run at the moment of this measurement. */
+  /** A link that opens the run at the moment and in the view that show this measurement. */
   readonly href: string | null;
 }
 
@@ -89,16 +89,20 @@ interface Row {
   cell(median: ProtocolMeasurements, runs: readonly ProtocolMeasurements[]): ComparisonCell;
 }
 
-const figure = ({ script }: ProtocolMeasurements, text: string, at: Ticks): LinkedMeasurement => ({
+const figure = (
+  { links }: ProtocolMeasurements,
+  text: string,
+  name: FigureName,
+): LinkedMeasurement => ({
   text,
-  href: scriptLinkOf({ ...script, until: at }),
+  href: scriptLinkOf(links[name]),
 });
 const stopOf = (run: ProtocolMeasurements): ComparisonCell => ({
-  ...figure(run, seconds(run.stop.ticks), run.stop.at),
+  ...figure(run, seconds(run.stop.ticks), 'stop'),
   amount: run.stop.ticks,
 });
 const meanwhileOf = (run: ProtocolMeasurements): ComparisonCell => ({
-  ...figure(run, `${run.meanwhile.commands}`, run.meanwhile.at),
+  ...figure(run, `${run.meanwhile.commands}`, 'meanwhile'),
   amount: run.meanwhile.commands,
 });
 const rounded = (value: number): number => Number(value.toFixed(1));
@@ -109,11 +113,14 @@ function delays(ticks: Ticks): string {
   return amount === 1 ? '1 delay' : `${amount} delays`;
 }
 
-function messages(run: ProtocolMeasurements, { at, byName }: MessageCountsByName): ComparisonCell {
-  const all = Object.entries(byName);
+function messages(
+  run: ProtocolMeasurements,
+  counted: 'extra' | 'streamed' | 'alone',
+): ComparisonCell {
+  const all = Object.entries(run[counted].byName);
   const sum = all.reduce((total, [, count]) => total + count, 0);
   const parts = all.map(([name, count]) => `${rounded(count)} ${name}`);
-  return { ...figure(run, `${rounded(sum)}`, at), amount: sum, parts };
+  return { ...figure(run, `${rounded(sum)}`, counted), amount: sum, parts };
 }
 
 export function medianCellOf(cells: readonly ComparisonCell[]): ComparisonCell {
@@ -148,7 +155,7 @@ const rows: readonly Row[] = [
       parts.push(...run.buyers.map(describeBuyer));
       const { isUnordered } = protocolNamed(run.script.protocol as ProtocolName);
       if (isUnordered && !failed) parts.push(onlyByLuck);
-      const shown = figure(run, failed ? 'Not all' : 'All, in every run', run.script.until);
+      const shown = figure(run, failed ? 'Not all' : 'All, in every run', 'held');
       return { ...shown, parts, tone: failed ? 'fail' : 'ok' };
     },
   },
@@ -162,9 +169,8 @@ const rows: readonly Row[] = [
     about: 'all times of more than 1.5 s without a new command, added up',
     cell(run) {
       const amount = run.stops.reduce((sum, { ticks }) => sum + ticks, 0);
-      const { at } = run.stops.at(-1) ?? run.stop;
       const parts = [run.stops.length === 1 ? '1 stop' : `${run.stops.length} stops`];
-      return { ...figure(run, seconds(amount), at), amount, parts };
+      return { ...figure(run, seconds(amount), 'stops'), amount, parts };
     },
   },
   {
@@ -176,33 +182,35 @@ const rows: readonly Row[] = [
     title: 'Leader',
     about: 'before the fault, and after the longest stop',
     cell(run) {
-      const names = run.leaders.map((i) => (i < 0 ? 'nobody' : endpointNameIn(run.script, i)));
+      const names = run.leaders.map(({ machine }) =>
+        machine < 0 ? 'nobody' : endpointNameIn(run.script, machine),
+      );
       const text = run.takesTurns ? 'all in turn' : [...new Set(names)].join(', then ');
-      return figure(run, text, run.stop.at + run.stop.ticks);
+      return figure(run, text, 'leaders');
     },
   },
   {
     title: 'Messages to recover',
     about:
       'until the longest stop ends; only kinds that were not sent before the fault: the median, then each run',
-    cell: (_, runs) => medianCellOf(runs.map((run) => messages(run, run.extra))),
+    cell: (_, runs) => medianCellOf(runs.map((run) => messages(run, 'extra'))),
   },
   {
     title: 'Messages for a command in a stream',
     about:
       'before the fault: one reaches the leader after each round trip, and some may share a batch; without heartbeats',
-    cell: (run) => messages(run, run.streamed),
+    cell: (run) => messages(run, 'streamed'),
   },
   {
     title: 'Messages for a single command',
     about: 'before the fault: no other command follows it',
-    cell: (run) => messages(run, run.alone),
+    cell: (run) => messages(run, 'alone'),
   },
   {
     title: 'Delays for that command',
     about: 'from its arrival until the first replica executes it',
     cell: (run) => ({
-      ...figure(run, delays(run.alone.firstTicks), run.alone.at),
+      ...figure(run, delays(run.alone.firstTicks), 'delays'),
       amount: run.alone.firstTicks,
       parts: [`All replicas: ${delays(run.alone.allTicks)}`],
     }),

@@ -2,6 +2,7 @@
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { endDigestOf } from '#runtime/simulator/scripts/end-digest.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { messageDelayTicks } from './measure-protocol.ts';
@@ -43,13 +44,15 @@ function decide(harness: AnyHarness, nodes: number, seed: number, crashed: reado
   simulation.start();
   while (!isDecided() && playback.next < patienceTicks) playback.runNext();
   const until = simulation.queue.now;
-  const href = scriptLinkOf({ ...script, until });
+  const sent = messages;
+  while (playback.next <= until) playback.runNext();
+  const href = scriptLinkOf({ ...script, until, endDigest: endDigestOf(playback), view: 'steps' });
   const delays = Math.round(until / messageDelayTicks);
   const problem = simulation.monitor.violation ? 'wrong' : isDecided() ? null : 'never';
   const time: ComparisonCell = problem
     ? { text: problem, href, tone: 'fail' }
     : { text: `${delays}`, href, amount: delays };
-  return { messages: { text: `${messages}`, href, amount: messages }, time };
+  return { messages: { text: `${sent}`, href, amount: sent }, time };
 }
 
 /** The cells of one protocol, row by row. */

@@ -27,4 +27,5 @@ export async function replayInPage(page: Page, file: string): Promise<void> {
 export async function watchRoom(page: Page): Promise<void> {
   await press(buttonNamed(page, 'Watch this room'));
   await expect(page.getByText('A saved run', { exact: true })).toBeVisible();
+  await expect(page.getByRole('progressbar', { name: 'Reading the run' })).toHaveCount(0);
 }

@@ -7,8 +7,8 @@ import type { RoomView } from '#ui/screens/room/room-view.ts';
 import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import { saveRun } from '../stories/helpers/saved-run.ts';
 
-/** The room and the player draw at different moments. So a verdict counts once it has stood for this long, in ms. */
-const standsMs = 1_500;
+/** The room and the player draw at different moments, so the same verdict may be this far apart in them, in ms. */
+const apartMsMax = 1_500;
 
 interface Sample {
   /** The room and the member whose screen it is. */
@@ -16,9 +16,8 @@ interface Sample {
   readonly verdict: string;
   /** How many members were removed by then. The file drops their reports from its whole past. */
   readonly removed: number;
-  /** The wall-clock times of the first and the last drawing with this verdict. */
-  readonly from: number;
-  to: number;
+  /** The wall-clock time of its first drawing. */
+  readonly at: number;
 }
 
 export function verdictOf({ header, seats, convictions, isForked }: StagePicture): string {
@@ -47,12 +46,10 @@ export class SavedRunCheck {
     if (!screen || !view?.seats.length || view === this.#view) return;
     this.#view = view;
     const { code, id, clock, moderation } = screen.session;
-    const at = clock.wallClock();
     const seen = { owner: code + id, verdict: verdictOf(view) };
     const last = this.#samples.at(-1);
-    const isSame = last?.owner === seen.owner && last.verdict === seen.verdict;
-    if (isSame && at - last.to < 2 * standsMs) last.to = at;
-    else this.#samples.push({ ...seen, removed: moderation.rules.removed.size, from: at, to: at });
+    if (last?.owner === seen.owner && last.verdict === seen.verdict) return;
+    this.#samples.push({ ...seen, removed: moderation.rules.removed.size, at: clock.wallClock() });
   }
 
   /** Returns how many verdicts it has compared. */
@@ -60,25 +57,31 @@ export class SavedRunCheck {
     const { founder } = this.#room;
     const session = founder.screen?.session;
     if (!session?.run || !session.roomConfig?.recorded) return 0;
-    const samples = this.#samples.map((sample) => ({ ...sample }));
+    const samples = [...this.#samples];
     const { file } = await saveRun(this.#room, founder, { hurry: AbortSignal.abort() });
     const run = await playSavedRun(file, null, () => undefined);
     const { gaps, omitted } = readRunHeader(file);
     const { zeroAt = 0, moments, events } = run;
     const unread = events.find(({ text }) => text.includes('cannot read'));
     if (unread) throw new RoomFailure('saved run', unread.text);
-    const compared = samples.filter(({ owner, removed, from, to, verdict }) => {
-      const at = (from + to) / 2;
-      const isKept = at > zeroAt && !gaps.some(([start, end]) => start < to && from < end);
+    const compared = samples.filter(({ owner, removed, at, verdict }) => {
+      const isKept = at > zeroAt && !gaps.some(([from, to]) => from < at && at < to);
       const isWhole = removed === session.moderation.rules.removed.size;
-      const lacksProof = omitted.includes('proofs') && verdict.includes('convicted');
-      return owner === session.code + session.id && to - from >= standsMs && isKept && isWhole && !lacksProof;
+      const lacksProof = omitted.includes('proofs') && verdict.includes('"convicted"');
+      return owner === session.code + session.id && isKept && isWhole && !lacksProof;
     });
-    for (const { from, to, verdict } of compared) {
-      const at = (from + to) / 2 - zeroAt;
-      const played = verdictOf(moments[momentIndexAt(run, at)].picture);
-      if (played === verdict) continue;
-      throw new RoomFailure('saved run', `at ${at} ms the room showed ${verdict}, and the file ${played}`);
+    for (const { at, verdict } of compared) {
+      const [first, middle, last] = [-apartMsMax, 0, apartMsMax].map((ms) =>
+        momentIndexAt(run, at - zeroAt + ms),
+      );
+      if (moments.slice(first, last + 1).some(({ picture }) => verdictOf(picture) === verdict))
+        continue;
+      const played = verdictOf(moments[middle].picture);
+      const when = `after ${at - zeroAt} ms`;
+      throw new RoomFailure(
+        'saved run',
+        `${when} the room showed ${verdict}, and the file ${played}`,
+      );
     }
     return compared.length;
   }

@@ -16,7 +16,6 @@ import {
 import { factKeyOf, type ClusterEvent } from './cluster-events.ts';
 import type { RecordedEvent } from './record-format.ts';
 
-const { piecesMax, pieceBytes, flushMs } = inputBudgets.record;
 /** New events are compressed at the latest when they have so many characters. */
 const pendingCharactersMax = 262_144;
 
@@ -29,6 +28,8 @@ const pieceSchema = v.object({
   parts: v.array(v.string()),
 });
 type Piece = v.InferOutput<typeof pieceSchema>;
+
+type RecordLimits = Readonly<Record<'piecesMax' | 'pieceBytes' | 'flushMs', number>>;
 
 export interface RecordPart {
   readonly events: readonly RecordedEvent<ClusterEvent>[];
@@ -46,6 +47,7 @@ const unpack = (text: string): RecordPart['events'] =>
 
 export class ClusterRecord {
   readonly #session: ScreenSession;
+  readonly #limits: RecordLimits;
   readonly #storage: MemberStorage;
   /** The number of the newest piece on the disk. */
   readonly #last: DiskValue<number>;
@@ -66,9 +68,13 @@ export class ClusterRecord {
   #isContinued = false;
   #isOn = true;
 
-  constructor({ session, seat }: Pick<JoinedRoom, 'session' | 'seat'>) {
+  constructor(
+    { session, seat }: Pick<JoinedRoom, 'session' | 'seat'>,
+    limits: RecordLimits = inputBudgets.record,
+  ) {
     const { platform, code, clock } = session;
     this.#session = session;
+    this.#limits = limits;
     this.#storage = new MemberStorage({ platform, seat, code });
     this.#last = this.#storage.onDisk('record-end', integerSchema);
     this.#unwritten = this.#storage.inTab('record-end', v.nullable(pieceSchema));
@@ -102,7 +108,7 @@ export class ClusterRecord {
     const text = this.#textOf(event);
     this.#pending.push(text);
     this.#pendingCharacters += text.length;
-    const isDue = clock.now() - this.#flushedAt >= flushMs;
+    const isDue = clock.now() - this.#flushedAt >= this.#limits.flushMs;
     if (isDue || this.#pendingCharacters >= pendingCharactersMax) this.#flush();
   }
 
@@ -150,7 +156,8 @@ export class ClusterRecord {
     this.#pendingCharacters = 0;
     this.#flushedAt = this.#session.clock.now();
     // Base64 has four characters for three bytes.
-    if (3 * piece.parts.reduce((sum, { length }) => sum + length, 0) < 4 * pieceBytes) return piece;
+    if (3 * piece.parts.reduce((sum, { length }) => sum + length, 0) < 4 * this.#limits.pieceBytes)
+      return piece;
     this.#piece = null;
     this.#isContinued = true;
     this.#restate();
@@ -182,11 +189,14 @@ export class ClusterRecord {
 
   #keptNumbers(): readonly number[] {
     const end = (this.#number ?? -1) + 1;
-    const length = Math.min(end, piecesMax);
+    const length = Math.min(end, this.#limits.piecesMax);
     return Array.from({ length }, (_, i) => end - length + i);
   }
 
   #slot(number: number): DiskValue<Piece | null> {
-    return this.#storage.onDisk(`record-${number % piecesMax}`, v.nullable(pieceSchema));
+    return this.#storage.onDisk(
+      `record-${number % this.#limits.piecesMax}`,
+      v.nullable(pieceSchema),
+    );
   }
 }

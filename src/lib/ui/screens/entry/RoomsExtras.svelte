@@ -2,7 +2,7 @@
   import { tick } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import RunFileLoader from '#ui/screens/saved-run/RunFileLoader.svelte';
-  import type { SavedRoom } from '#ui/screens/saved-run/replay-file.ts';
+  import type { SavedRoom } from '#ui/screens/saved-run/saved-room.svelte.ts';
   import ActionCard from './ActionCard.svelte';
   import type { RendezvousView } from './entry-actions.ts';
   import NameForm from './NameForm.svelte';

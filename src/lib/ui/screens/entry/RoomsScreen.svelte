@@ -1,7 +1,7 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { SeatOfferView } from '#ui/base/kit/text/notices.ts';
-  import type { SavedRoom } from '#ui/screens/saved-run/replay-file.ts';
+  import type { SavedRoom } from '#ui/screens/saved-run/saved-room.svelte.ts';
   import LoadErrorPage from '#ui/base/site/LoadErrorPage.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';

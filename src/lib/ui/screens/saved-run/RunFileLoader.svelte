@@ -1,58 +1,73 @@
 <script lang="ts">
-  import type { ReplayedRunFile, LoadingProgress, SavedRoom } from './replay-file.ts';
+  import type { ReplayReport } from '#runtime/replay/report.ts';
+  import type { LoadingProgress, RunFile } from './replay-file.ts';
+  import type { SavedRoom } from './saved-room.svelte.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Plays a saved run again. People choose the file, or drop it anywhere on the page. */
   interface Props {
+    /** The moment to show first, in ms since 1970. */
+    readonly at?: number;
     readonly onShow: (room: SavedRoom) => void;
   }
-  const { onShow }: Props = $props();
+  const { at = 0, onShow }: Props = $props();
 
   let section: HTMLElement | null;
   let name = $state('');
   /** The current phase of processing the file. `share` is its progress, from 0 to 1. */
   let work = $state<'Playing' | 'Drawing' | null>(null);
   let share = $state(0);
-  let played = $state.raw<ReplayedRunFile | null>(null);
+  let opened = $state.raw<RunFile | null>(null);
+  let report = $state.raw<ReplayReport | null>(null);
+  /** Whether the file has untrusted code that has not run. */
+  let hasCode = $state(false);
   /** Why the file cannot be played; empty if it can. */
   let problem = $state('');
   let running: AbortController | null = null;
   $effect(() => () => running?.abort());
-  const result = $derived(played?.runCode ? null : played?.report);
-  /** Whether to open the player automatically once the replay has finished. */
-  let isWatching = false;
+  const result = $derived(hasCode ? null : report);
+  /** A file with a record can be watched while its recordings are replayed, and whatever comes of that. */
+  const isWatchable = $derived(work !== 'Drawing' && (opened?.hasRecord || (report && !work)));
 
   const tones = { equal: 'ok', different: 'fail', 'not replayed': 'unknown' } as const;
 
-  async function play(file: File | undefined) {
-    if (!file || work) return;
+  async function open(file: File) {
     name = file.name;
-    played = null;
-    isWatching = false;
+    opened = null;
+    report = null;
+    hasCode = false;
     section?.scrollIntoView();
-    await during('Playing', async (progress) => {
-      const { replayRunFile } = await import('./replay-file.ts');
-      played = await replayRunFile(file, progress);
+    await during('Playing', async ({ signal }) => {
+      const { RunFile } = await import('./replay-file.ts');
+      opened = await RunFile.open(file, signal);
     });
   }
+
+  async function play(file: File | undefined) {
+    if (!file || work) return;
+    await open(file);
+    if (opened) await replay('skip');
+  }
+
+  const replay = (foreignCode: 'skip' | 'record') =>
+    during('Playing', async (progress) => {
+      const replayed = await opened?.replay(foreignCode, progress);
+      report = replayed?.report ?? null;
+      hasCode = foreignCode === 'skip' && Boolean(replayed?.hasForeignCode);
+    });
 
   const show = () =>
     during('Drawing', async (progress) => {
-      if (played) onShow(await played.show(progress));
+      if (opened) onShow(await opened.show(progress, at));
     });
 
+  /** Shows `file` without a press, unless only its untrusted code could tell what its replicas did. */
   export async function watch(file: File) {
-    await play(file);
-    isWatching = true;
-    if (result) await show();
-  }
-
-  async function runCode() {
-    await during('Playing', async (progress) => {
-      played = (await played?.runCode?.(progress)) ?? null;
-    });
-    if (result && isWatching) await show();
+    if (work) return;
+    await open(file);
+    if (opened && !opened.hasRecord) await replay('skip');
+    if (isWatchable && !hasCode) await show();
   }
 
   async function during(
@@ -62,15 +77,16 @@
     work = what;
     share = 0;
     problem = '';
-    running = new AbortController();
-    const { signal } = running;
+    running?.abort();
+    const mine = (running = new AbortController());
+    const { signal } = mine;
     try {
       await doIt({ signal, onProgress: (done) => (share = done) });
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
-      problem = signal.aborted ? 'Cancelled.' : why;
+      if (running === mine) problem = signal.aborted ? 'Cancelled.' : why;
     }
-    work = null;
+    if (running === mine) work = null;
   }
 </script>
 
@@ -101,7 +117,7 @@
       <progress value={share} aria-label="Replay"></progress>
     {:else if problem !== ''}
       <p class="tone-fail"><Text value="{name}: {problem}" /></p>
-    {:else if played?.runCode}
+    {:else if hasCode}
       <p>
         This run has code that people wrote. It would run in a sandbox, where it reaches no key, no
         storage and no network.
@@ -110,14 +126,16 @@
       <p><strong class="tone-{tones[result.state]}"><Text value="{result.title}." /></strong></p>
     {/if}
   </div>
-  {#if work}<button type="button" onclick={() => running?.abort()}>Cancel</button>{/if}
-  {#if played?.runCode && !work}
-    <button class="primary" type="button" onclick={runCode}>Run the code and replay</button>
-  {/if}
-  {#if result && !work}
+  {#if isWatchable}
     <button class="primary" type="button" onclick={show}>
       <Icon name="play" />Watch this room
     </button>
+  {/if}
+  {#if work}<button type="button" onclick={() => running?.abort()}>Cancel</button>{/if}
+  {#if hasCode && !work}
+    <button type="button" onclick={() => replay('record')}>Run the code and replay</button>
+  {/if}
+  {#if result && !work}
     {#if result.difference}
       {@const { title, event, recorded, now, because } = result.difference}
       <dl class="facts">

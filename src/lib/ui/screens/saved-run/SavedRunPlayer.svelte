@@ -7,6 +7,7 @@
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import { wallClockOf } from '#ui/base/kit/text/durations.ts';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
+  import Text from '#ui/base/translation/Text.svelte';
   import Headline from '#ui/cluster/headline/Headline.svelte';
   import LiesTab from '#ui/cluster/lies/LiesTab.svelte';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -27,7 +28,7 @@
   import TopBar from '#ui/panels/layout/TopBar.svelte';
   import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
   import SimulationPage from '#ui/screens/alone/SimulationPage.svelte';
-  import type { SavedRoom } from './replay-file.ts';
+  import type { SavedRoom } from './saved-room.svelte.ts';
 
   /** A saved run in the frame of a room, with the controls of a video player in place of the dock. */
   interface Props {
@@ -37,12 +38,16 @@
     readonly onClose: () => void;
   }
   const { saved, at = 0, onClose }: Props = $props();
-  const { run, findStep } = $derived(saved);
+  const { run, source } = $derived(saved);
 
   const timeTravel = new TimeTravel({ run: () => run, broadcast: null });
   setTimeTravel(() => timeTravel);
   onMount(() => timeTravel.show(at - wallClockOf(run, 0)));
-  $effect(() => () => timeTravel.close());
+  $effect(() => timeTravel.publish());
+  $effect(() => () => {
+    timeTravel.close();
+    source.close();
+  });
   const picture = $derived(timeTravel.picture as PastStagePicture);
   const { header, seats } = $derived(picture);
   setRoomProtocol(() => header.protocol);
@@ -58,7 +63,7 @@
 
   function continueFrom() {
     timeTravel.show(timeTravel.position);
-    setup = saved.continueFrom(wallClockOf(run, timeTravel.position));
+    setup = source.continueFrom(wallClockOf(run, timeTravel.position));
   }
 
   function onkeydown(event: KeyboardEvent) {
@@ -84,7 +89,10 @@
         <div class="what">
           <h1 class="ellipsis">A saved run</h1>
           <ClusterStatus {picture} budget={null}>
-            <li translate="no">{saved.code}</li>
+            <li translate="no">{source.code}</li>
+            {#if saved.share !== null}
+              <li><progress value={saved.share} aria-label="Reading the run"></progress></li>
+            {/if}
           </ClusterStatus>
         </div>
         {#snippet tools()}
@@ -97,6 +105,9 @@
     {/snippet}
     {#snippet headline()}
       <Headline {picture} onProof={() => layout?.inspect('Lies')} />
+      {#if saved.problem !== ''}<p class="small tone-fail" role="alert">
+          <Text value={saved.problem} />
+        </p>{/if}
     {/snippet}
     {#snippet ring()}
       <Ring {picture} onOpen={(seat) => layout?.inspectSeat(seat)} />
@@ -105,9 +116,14 @@
       {#if inspector.tab === 'Log'}
         <LogTab {picture} />
       {:else if inspector.tab === 'Events'}
+        {#each source.gaps as gap (gap)}<p class="small soft"><Text value={gap} /></p>{/each}
         <EventList events={run.events} />
       {:else if inspector.tab === 'Steps'}
-        <StepsTab steps={run.steps.get(header.epoch) ?? null} {picture} {findStep} />
+        <StepsTab
+          steps={run.steps.get(header.epoch) ?? null}
+          {picture}
+          findStep={source.findStep}
+        />
       {:else if inspector.tab === 'Replica'}
         <ReplicaTab {inspector} {seats} quorum={header.quorum} />
       {:else if inspector.tab === 'Lies'}
@@ -129,6 +145,10 @@
     --status-lines: 1;
 
     min-width: 0;
+  }
+
+  progress {
+    width: 4em;
   }
 
   h1 {

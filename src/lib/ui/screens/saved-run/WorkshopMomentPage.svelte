@@ -6,13 +6,14 @@
   import RunFileLoader from './RunFileLoader.svelte';
   import SavedRunPlayer from './SavedRunPlayer.svelte';
   import { runRequestMessage } from './workshop-file.ts';
-  import type { SavedRoom } from './replay-file.ts';
+  import type { SavedRoom } from './saved-room.svelte.ts';
 
   /**
    * Shows one moment of a recorded workshop. The workshop's HTML file opens this page, and sends the run by
    * `postMessage`.
    */
   let saved = $state.raw<SavedRoom | null>(null);
+  const at = $derived(Number(page.params.at) || 0);
   let replay = $state<RunFileLoader>();
   onMount(() => (window.opener as Window | null)?.postMessage(runRequestMessage, '*'));
 
@@ -25,9 +26,9 @@
 <svelte:window {onmessage} />
 
 {#if saved}
-  <SavedRunPlayer {saved} at={Number(page.params.at) || 0} onClose={() => void goto('#/')} />
+  <SavedRunPlayer {saved} {at} onClose={() => void goto('#/')} />
 {:else}
   <Page title="A moment of your workshop" section="rooms">
-    <RunFileLoader bind:this={replay} onShow={(room) => (saved = room)} />
+    <RunFileLoader bind:this={replay} {at} onShow={(room) => (saved = room)} />
   </Page>
 {/if}

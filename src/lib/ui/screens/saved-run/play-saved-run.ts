@@ -8,20 +8,22 @@ import { PlaybackBuilder, type RunPlayback } from './playback-builder.ts';
 
 /**
  * @param replayed the replay of `file`. Only a file without a record needs it
- * @param done called many times a second with the progress, from 0 to 1
+ * @param done called many times a second with the progress, from 0 to 1, and with a way to get the pictures so far
  * @throws an error that says why the file cannot be shown
  */
 export async function playSavedRun(
   file: Bytes,
   replayed: ReplayedRun | null,
-  done: (share: number) => Promise<void> | void,
+  done: (share: number, soFar: () => RunPlayback) => Promise<void> | void,
 ): Promise<RunPlayback> {
   const header = readRunHeader(file);
   const old = hasRecord(header) ? null : replayed;
   const names = old?.incarnations.map(({ head }) => [head.member, head.name] as const) ?? [];
   const builder = new PlaybackBuilder({ ...header, names: [...header.names, ...names] });
-  const events = old ? recordOfRecordings(file, old, done) : readRecord(file, done);
+  const progress = (share: number) => done(share, () => builder.run());
+  const events = old ? recordOfRecordings(file, old, progress) : readRecord(file, progress);
   for await (const event of events) await builder.add(event);
+  builder.end();
   const played = builder.run();
   if (played.moments.length === 0) throw new Error('The file has no step that can be shown.');
   return played;

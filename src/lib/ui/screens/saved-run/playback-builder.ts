@@ -80,9 +80,13 @@ export class PlaybackBuilder {
     for (const proved of (await this.#evidence?.verify(event)) ?? []) this.#show(proved);
   }
 
-  run(): RunPlayback {
+  end(): void {
     this.#presenter?.advance(Infinity);
     this.#draw();
+  }
+
+  /** The run so far. */
+  run(): RunPlayback {
     for (const name of this.#names.values()) addVerbatimName(name);
     const epochs = [...this.#epochs];
     const forks = epochs.map(([epoch, { state, reports }]) => {
@@ -90,7 +94,7 @@ export class PlaybackBuilder {
       return [epoch, state.fork && forkViewOf(state.fork, context, reports)] as const;
     });
     return {
-      moments: this.#moments,
+      moments: [...this.#moments],
       events: this.#options.eventLog.lines,
       isExact: true,
       zeroAt: this.#zeroAt ?? 0,

@@ -1,20 +1,25 @@
 /**
- * Plays a saved run again in a page; loaded only for that. play-saved-run.ts steps its replicas, playback-builder.ts keeps their
- * pictures, and SavedRunPlayer.svelte shows them. save-files.ts writes the files.
+ * Opens a saved run in a page; loaded only for that. play-saved-run.ts builds its pictures, and SavedRunPlayer.svelte
+ * shows them. save-files.ts writes the files.
  */
 import { inputBudgets, formatMebibytes, OverBudgetError } from '#runtime/budget/limits.ts';
 import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
-import { replaySavedRun } from '#runtime/replay/replay.ts';
+import type { ReplayJobResult } from '#runtime/replay/jobs.ts';
+import { readRunHeader } from '#runtime/replay/read-run.ts';
+import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
 import { replayingSandbox } from '#runtime/replay/recorded-sandbox.ts';
-import type { ReplayReport } from '#runtime/replay/report.ts';
 import { findStepInWorker, replayInWorker } from '#runtime/replay/workers.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
+import {
+  describeRecordGaps,
+  hasRecord,
+  type SavedRunHeader,
+} from '#runtime/room/recording/saved-run-format.ts';
 import { extractSavedRun } from './workshop-file.ts';
-import type { RecordedStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
-import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
 import { setupFromSavedRun } from './continue-run.ts';
 import { playSavedRun } from './play-saved-run.ts';
 import type { RunPlayback } from './playback-builder.ts';
+import { SavedRoom, type SavedRoomSource } from './saved-room.svelte.ts';
 
 /** Progress reporting and cancellation for a long task. */
 export interface LoadingProgress {
@@ -24,80 +29,113 @@ export interface LoadingProgress {
   readonly signal: AbortSignal;
 }
 
-/** A saved room, ready to be shown on a stage. */
-export interface SavedRoom {
-  /** The room's code; empty if the file is anonymous. */
-  readonly code: string;
-  readonly run: RunPlayback;
-  readonly findStep: RecordedStepFinder;
-  /** A simulated cluster that continues from `moment`, in ms since 1970. Rejects with the reason if none can. */
-  readonly continueFrom: (moment: number) => Promise<SimulationSetup>;
-}
+/** The player gets new pictures when the run has grown by this factor, so that its redraws take linear time. */
+const growthMin = 1.5;
 
-export interface ReplayedRunFile {
-  readonly report: ReplayReport;
-  /**
-   * Replays the file and runs the untrusted code in it. Call it only on a user's click. `null` if there is no such
-   * code, or it has already run.
-   */
-  readonly runCode: ((progress: LoadingProgress) => Promise<ReplayedRunFile>) | null;
-  readonly show: (progress: LoadingProgress) => Promise<SavedRoom>;
-}
+export class RunFile {
+  readonly #bytes: Bytes;
+  readonly #header: SavedRunHeader;
+  /** The result of the last supervised replay, and whether the user has allowed it to run the file's code. */
+  #checked: ReplayJobResult | null = null;
+  #mayRunCode = false;
 
-/** The fraction of the progress bar for reading the run, before any picture is built. */
-const readingShare = 0.25;
-
-/**
- * Reads a saved run and replays it in a worker, skipping untrusted code.
- * @throws an error that says why `file` is not a saved run, or is too large to play
- */
-export async function replayRunFile(
-  file: Blob,
-  progress: LoadingProgress,
-): Promise<ReplayedRunFile> {
-  if (file.size > inputBudgets.run.bytesMax) {
-    throw new OverBudgetError(
-      `The file is larger than ${formatMebibytes(inputBudgets.run.bytesMax)}.`,
-    );
+  private constructor(bytes: Bytes) {
+    this.#bytes = bytes;
+    this.#header = readRunHeader(bytes);
   }
-  const bytes = await extractSavedRun(
-    new Uint8Array(await file.arrayBuffer()),
-    createEventLoopYielder(progress.signal),
-  );
-  return replayBytes(bytes, 'skip', progress);
-}
 
-async function replayBytes(
-  bytes: Bytes,
-  foreignCode: 'skip' | 'record',
-  progress: LoadingProgress,
-): Promise<ReplayedRunFile> {
-  const { report, skipped, hasForeignCode, sandboxLogs } = await replayInWorker(
-    bytes,
-    foreignCode,
-    progress,
-  );
-  const sandboxFor = (incarnation: number) =>
-    Promise.resolve(replayingSandbox(sandboxLogs.get(incarnation) ?? []));
-  // Inspecting a step runs the file's untrusted code only if the user has allowed that.
-  const codeOfSteps = foreignCode === 'skip' ? 'skip' : 'run';
-  async function show({ onProgress, signal }: LoadingProgress): Promise<SavedRoom> {
-    const pause = createEventLoopYielder(signal);
-    const part = (from: number, to: number) => async (share: number) => {
-      if (await pause()) onProgress(from + share * (to - from));
+  /** @throws an error that says why `file` is not a saved run, or is too large to play */
+  static async open(file: Blob, signal: AbortSignal): Promise<RunFile> {
+    const { bytesMax } = inputBudgets.run;
+    if (file.size > bytesMax)
+      throw new OverBudgetError(`The file is larger than ${formatMebibytes(bytesMax)}.`);
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    return new RunFile(await extractSavedRun(bytes, createEventLoopYielder(signal)));
+  }
+
+  /** Whether the run can be shown without a replay. */
+  get hasRecord(): boolean {
+    return hasRecord(this.#header);
+  }
+
+  /**
+   * Replays the recordings in a worker that can be killed.
+   * @param foreignCode `record` runs the untrusted code in the file. Pass it only on a user's click
+   */
+  async replay(
+    foreignCode: 'skip' | 'record',
+    progress: LoadingProgress,
+  ): Promise<ReplayJobResult> {
+    this.#checked = await replayInWorker(this.#bytes, foreignCode, progress);
+    this.#mayRunCode = foreignCode === 'record';
+    return this.#checked;
+  }
+
+  /** Resolves as soon as the moment `at` can be shown, in ms since 1970. The later pictures follow. */
+  show({ onProgress, signal }: LoadingProgress, at = 0): Promise<SavedRoom> {
+    const work = new AbortController();
+    const pause = createEventLoopYielder(work.signal);
+    let room: SavedRoom | null = null;
+    signal.addEventListener('abort', () => room ?? work.abort());
+    return new Promise((resolve, reject) => {
+      const publish = (run: RunPlayback): SavedRoom => {
+        room ??= new SavedRoom(this.#sourceUntil(work), run);
+        room.run = run;
+        resolve(room);
+        return room;
+      };
+      let shownShare = 0;
+      const done = async (share: number, soFar: () => RunPlayback): Promise<void> => {
+        if (!(await pause())) return;
+        if (room) room.share = share;
+        else onProgress(share);
+        if (share < growthMin * shownShare) return;
+        const run = soFar();
+        const last = run.moments.at(-1);
+        if (!last || last.at + (run.zeroAt ?? 0) < at) return;
+        shownShare = share;
+        publish(run);
+      };
+      const play = async (): Promise<void> => {
+        const replayed = this.hasRecord ? null : await this.#replayInPage(work.signal);
+        publish(await playSavedRun(this.#bytes, replayed, done)).share = null;
+      };
+      play().catch((error: Error) => {
+        if (!room) return reject(error);
+        room.problem = error.message;
+        room.share = null;
+      });
+    });
+  }
+
+  #sourceUntil(work: AbortController): SavedRoomSource {
+    const bytes = this.#bytes;
+    return {
+      code: this.#header.room,
+      gaps: describeRecordGaps(this.#header),
+      continueFrom: async (moment) =>
+        setupFromSavedRun(bytes, await this.#replayInPage(work.signal), moment),
+      findStep: async ({ seat: member, event, incarnation }) => {
+        const foreignCode = this.#mayRunCode ? 'run' : 'skip';
+        return (
+          event &&
+          findStepInWorker(bytes, { member, incarnation, number: event.number }, foreignCode)
+        );
+      },
+      close: () => work.abort(),
     };
-    const outcome = await replaySavedRun(bytes, part(0, readingShare), { skipped, sandboxFor });
+  }
+
+  /** Runs the cores in the page, but only on the recordings that have passed a supervised replay (T9). */
+  async #replayInPage(signal: AbortSignal): Promise<ReplayedRun> {
+    const { skipped, sandboxLogs } =
+      this.#checked ?? (await this.replay('skip', { signal, onProgress: () => undefined }));
+    const sandboxFor = (incarnation: number) =>
+      Promise.resolve(replayingSandbox(sandboxLogs.get(incarnation) ?? []));
+    const options = { skipped, sandboxFor: this.#mayRunCode ? sandboxFor : undefined };
+    const outcome = await replaySavedRun(this.#bytes, createEventLoopYielder(signal), options);
     signal.throwIfAborted();
     if (!outcome.ok) throw new Error(outcome.error);
-    return {
-      code: outcome.run.room,
-      run: await playSavedRun(bytes, outcome, part(readingShare, 1)),
-      continueFrom: (moment) => setupFromSavedRun(bytes, outcome, moment),
-      findStep: async ({ seat: member, event, incarnation }) =>
-        event &&
-        findStepInWorker(bytes, { member, incarnation, number: event.number }, codeOfSteps),
-    };
+    return outcome;
   }
-  const isWaiting = hasForeignCode && foreignCode === 'skip';
-  return { report, show, runCode: isWaiting ? (next) => replayBytes(bytes, 'record', next) : null };
 }

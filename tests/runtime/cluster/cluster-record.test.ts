@@ -1,0 +1,89 @@
+/** The bound of a seat's record, and what it keeps across the end of a page. */
+import { randomBytes } from 'node:crypto';
+import { expect, test } from 'vitest';
+import { ClusterRecord } from '#runtime/cluster/cluster-record.ts';
+
+const limits = { piecesMax: 4, pieceBytes: 1_000, flushMs: 100 };
+
+/** A browser's disk and a tab's storage, which outlast the pages that `open` makes. */
+function browser() {
+  const disk = new Map();
+  const tab = new Map();
+  const state = { now: 0, recorded: true, isWriting: true, emit: (_event) => undefined };
+  const seat = {
+    id: 'ana',
+    get: async (key) => ({ ok: true, value: disk.get(key) }),
+    put: async (key, value) => ({ ok: state.isWriting && Boolean(disk.set(key, value)) }),
+  };
+  const platform = {
+    tabStorage: { get: (key) => tab.get(key), set: (key, text) => tab.set(key, text) },
+    onTabEvent: (listener) => (state.emit = listener),
+  };
+  const clock = { now: () => state.now, wallClock: () => state.now };
+  const session = { code: 'ROOM', platform, clock, roomConfig: state };
+  async function open() {
+    const record = new ClusterRecord({ session, seat }, limits);
+    await new Promise((resolve) => setTimeout(resolve));
+    record.add({ type: 'epoch' });
+    return record;
+  }
+  const note = (record, text) => {
+    state.now += 60;
+    record.add({ type: 'notice', text });
+  };
+  return { disk, state, open, note };
+}
+
+async function contentOf(record) {
+  const content = [];
+  for await (const { events, isAfterGap } of record.read())
+    content.push(
+      ...(isAfterGap ? ['gap'] : []),
+      ...events.map(({ event }) => event.text ?? event.type),
+    );
+  return content;
+}
+
+test('a full record drops its oldest events, and still begins with the facts that held', async () => {
+  const { disk, open, note } = browser();
+  const record = await open();
+  record.add({ type: 'partition' });
+  const texts = Array.from({ length: 200 }, () => randomBytes(100).toString('hex'));
+  for (const text of texts) note(record, text);
+  const [gap, epoch, partition, ...kept] = await contentOf(record);
+  expect([gap, epoch, partition]).toEqual(['gap', 'epoch', 'partition']);
+  expect(kept.length).toBeGreaterThan(15);
+  expect(kept).toEqual(texts.slice(-kept.length));
+  expect(JSON.stringify([...disk]).length).toBeLessThan(10_000);
+});
+
+test('a reload loses nothing, although its last write to the disk does not end', async () => {
+  const { state, open, note } = browser();
+  note(await open(), 'before');
+  state.isWriting = false;
+  state.emit({ type: 'pagehide' });
+  state.isWriting = true;
+  const record = await open();
+  note(record, 'after');
+  expect(await contentOf(record)).toEqual(['epoch', 'before', 'gap', 'epoch', 'after']);
+});
+
+test('a tab that is killed loses only what came after its last write', async () => {
+  const { open, note } = browser();
+  const killed = await open();
+  for (const text of ['one', 'two', 'three']) note(killed, text);
+  expect(await contentOf(await open())).toEqual(['epoch', 'one', 'two', 'gap', 'epoch']);
+});
+
+test('switching the recording off deletes the record', async () => {
+  const { disk, state, open, note } = browser();
+  const record = await open();
+  for (const text of ['one', 'two', 'three']) note(record, text);
+  state.recorded = false;
+  note(record, 'unrecorded');
+  expect(await contentOf(record)).toEqual([]);
+  expect([...disk.values()].filter((value) => value?.parts)).toEqual([]);
+  state.recorded = true;
+  note(record, 'again');
+  expect(await contentOf(record)).toEqual(['gap', 'epoch', 'again']);
+});

@@ -1,4 +1,7 @@
-/** The format versions of the data that Synod stores or exports. README.md says what each format covers. */
+/**
+ * The format versions of the data that Synod stores or exports. What a release has stored opens in every later one.
+ * Data of a newer or a too old format gets a message, and stays as it is. README.md says what each format covers.
+ */
 
 export interface StoredFormat {
   /** The format's name in error messages, as in "This saved run is from …". */
@@ -12,7 +15,7 @@ export interface StoredFormat {
 export const storedFormats = {
   /** The format of a seat's IndexedDB database, and of the browser storage items whose keys contain the seat's id. */
   seatDisk: { name: 'seat', version: 14 },
-  /** A saved run. This version also covers runs within a workshop's file, and the `past` of a script. */
+  /** A saved run. This version also covers runs within a workshop's file. */
   savedRun: { name: 'saved run', version: 5, oldest: 3 },
   transcript: { name: 'transcript', version: 3 },
   /** A script in a URL. Links of version 8 and later must always open; a digest says whether they play the same. */

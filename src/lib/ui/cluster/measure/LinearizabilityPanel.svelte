@@ -140,7 +140,7 @@
 
   li {
     display: grid;
-    grid-template-columns: 22ch minmax(5ch, auto) minmax(0, 1fr) auto;
+    grid-template-columns: minmax(0, 1fr) auto;
     gap: 0 var(--s3);
     align-items: baseline;
     padding: var(--s2);
@@ -148,6 +148,7 @@
   }
 
   .when {
+    order: 1;
     justify-self: start;
     padding: 0;
     color: var(--ok);
@@ -156,31 +157,18 @@
     white-space: nowrap;
   }
 
+  .what,
+  .mark {
+    order: 2;
+  }
+
   .what {
+    grid-column: 1 / -1;
     overflow-wrap: anywhere;
   }
 
   .unexplained {
     background: var(--fail-wash);
     border-radius: var(--radius);
-  }
-
-  @media (--narrow) {
-    li {
-      grid-template-columns: minmax(0, 1fr) auto;
-    }
-
-    .what {
-      grid-column: 1 / -1;
-    }
-
-    .when {
-      order: 1;
-    }
-
-    .what,
-    .mark {
-      order: 2;
-    }
   }
 </style>

@@ -9,6 +9,8 @@ import { saveRun } from '../stories/helpers/saved-run.ts';
 
 /** The room and the player draw at different moments, so the same verdict may be this far apart in them, in ms. */
 const apartMsMax = 1_500;
+/** The room may draw between two events of one millisecond. Its next drawing, so much later, then replaces that verdict. */
+const redrawMs = 300;
 
 interface Sample {
   /** The room and the member whose screen it is. */
@@ -64,7 +66,8 @@ export class SavedRunCheck {
     const { zeroAt = 0, moments, events } = run;
     const unread = events.find(({ text }) => text.includes('cannot read'));
     if (unread) throw new RoomFailure('saved run', unread.text);
-    const compared = samples.filter(({ owner, removed, at, verdict }) => {
+    const compared = samples.filter(({ owner, removed, at, verdict }, i) => {
+      if (samples[i + 1]?.at - at < redrawMs) return false;
       const isKept = at > zeroAt && !gaps.some(([from, to]) => from < at && at < to);
       const isWhole = removed === session.moderation.rules.removed.size;
       const lacksProof = omitted.includes('proofs') && verdict.includes('"convicted"');

@@ -1,4 +1,5 @@
 /** The cluster of a live room, as one member's screen sees it. Its texts are tagged for the untrusted-text filter. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { TracedStep } from '#runtime/cluster/causal-order.ts';
 import { isSeatUpdate, type ClusterEvent } from '#runtime/cluster/cluster-events.ts';
 import { ClusterFeed } from '#runtime/cluster/cluster-feed.ts';
@@ -112,12 +113,18 @@ export class LiveCluster {
     let isNews = false;
     for (const event of events) {
       if (event.type === 'epoch') this.#begin(event);
-      if (event.type === 'removed') for (const id of event.members) this.history.forget(id);
+      if (event.type === 'removed') this.#forget(event.members);
       if (this.presenter) this.record.add(event);
       if (this.presenter) isNews = this.presenter.add(event) || isNews;
       else if (event.type === 'notice') this.eventLog.add(event.text, event.tone, []);
     }
     return isNews;
+  }
+
+  /** Takes the reports of newly removed members out of the past too (T4). */
+  #forget(removed: readonly MemberId[]): void {
+    const known = new Set(this.presenter?.state.removed);
+    for (const id of removed) if (!known.has(id)) this.history.forget(id);
   }
 
   #begin(epoch: Extract<ClusterEvent, { type: 'epoch' }>): void {

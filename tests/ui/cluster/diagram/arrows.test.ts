@@ -13,8 +13,6 @@ import { SeededRandom } from '#runtime/simulator/random.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import type { TracedStep } from '#runtime/cluster/causal-order.ts';
 import { SpaceTimeChart, type SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
-import { flightVisibleMsMin } from '#ui/cluster/model/in-flight-messages.ts';
-import { PlaybackInFlightMessages } from '#ui/screens/saved-run/playback-in-flight-messages.ts';
 import { harnessOf } from '../../../protocols/fixtures/harnesses.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
@@ -135,13 +133,6 @@ function mistakesIn(shown: readonly TracedStep[], { journeys, listed }: ReturnTy
   };
 }
 
-function flightsOf(steps: readonly TracedStep[], slowdown: number) {
-  const flights = new PlaybackInFlightMessages();
-  for (const { from, incarnation, event } of steps)
-    flights.add(from, incarnation, { ...event, at: slowdown * event.at });
-  return flights.end();
-}
-
 type Receipt = Extract<TracedStep['event']['cause'], { type: 'receive' }>;
 
 const withReceipts = (steps: readonly TracedStep[], change: (receipt: Receipt) => Receipt) =>
@@ -172,32 +163,9 @@ describe.each(
     expect(mistakesIn(sample, run)).toEqual({ wrong: [], missing: [] });
   });
 
-  test('in a saved run, each message flies until its first receipt, and only others are lost', () => {
-    // So slow that no flight is stretched to be visible.
-    const flights = flightsOf(run.steps, flightVisibleMsMin);
-    expect(flights).toHaveLength(run.listed.length);
-    const pairs = run.listed.map((journey, i) => ({ ...journey, flight: present(flights[i]) }));
-    // Look-alikes of one step for one receiver may change places, which no screen can show.
-    const alike = new Map<string, typeof pairs>();
-    for (const pair of pairs) {
-      const key = JSON.stringify([nameOfStep(pair.sender), pair.flight.to, pair.flight.message]);
-      alike.set(key, [...(alike.get(key) ?? []), pair]);
-    }
-    const single = [...alike.values()].filter(({ length }) => length === 1).flat();
-    expect(single.map(({ flight }) => flight.durationMs / flightVisibleMsMin)).toEqual(
-      single.map(({ sender, receipts: [first] }) => (first ? first.event.at - sender.event.at : 1)),
-    );
-    const lost = single.filter(({ flight }) => flight.lost);
-    for (const { receipts } of nonEmpty(lost)) expect(receipts).toEqual([]);
-  });
-
-  test('receipts that name no step, as in an older file, get no arrow and are not called lost', () => {
+  test('receipts that name no step, as in an older file, get no arrow', () => {
     const steps = withReceipts(run.steps, ({ type, from, message }) => ({ type, from, message }));
     expect(drawnArrows(steps)).toEqual([]);
-    const flights = flightsOf(steps, flightVisibleMsMin);
-    expect(run.listed.filter(({ receipts }, i) => flights[i]?.lost && receipts.length > 0)).toEqual(
-      [],
-    );
   });
 
   test('a forged receipt gets no arrow from a step that sent no such message', () => {

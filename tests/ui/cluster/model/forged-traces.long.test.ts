@@ -209,11 +209,12 @@ describe.each(protocolNames)('%s', (name) => {
 
       const trueLeader = headlineFor(name, watch(run).seats()).claims.leader;
       for (const { summary } of lies) {
-        lied.cluster.receive(
-          { type: 'steps', from: voters[place] as ReplicaId, batch: traceBatchOf({ summary }) },
-          0,
-        );
-        lied.cluster.advance(Infinity, 0);
+        lied.cluster.add({
+          type: 'steps',
+          from: voters[place] as ReplicaId,
+          batch: traceBatchOf({ summary }),
+        });
+        lied.cluster.advance(Infinity);
         const seats = lied.seats();
         for (const seat of seats) seatSentence(seat, 3, screen);
         const headline = headlineFor(name, seats);
@@ -237,7 +238,7 @@ describe.each(protocolNames)('%s', (name) => {
         expect(unattributed.join(' ')).not.toMatch(forged);
       }
 
-      lied.cluster.remove(voters[place] as ReplicaId);
+      lied.cluster.add({ type: 'removed', members: [voters[place] as ReplicaId] });
       expect(JSON.stringify([lied.seats(), lied.eventLog.lines])).not.toMatch(forged);
       expect(lied.cluster.steps.chart.of(voters[place] as ReplicaId)).toEqual([]);
     },

@@ -101,10 +101,10 @@ test('a verdict claims nothing that was not reported, and keeps what was', async
     reports,
     replicas,
   } = timeline.last;
-  const unknown = { value: null, to: [] };
+  const unknown = { text: expect.stringMatching(/^(a|another) proposal$/), to: [] };
   expect(
     convictions.map((one) => convictionViewOf(one, viewContextOf(timeline), {})),
-  ).toMatchObject([{ story: '', statements: [unknown, unknown] }]);
+  ).toMatchObject([{ story: '', versions: [unknown, unknown] }]);
   const { proposals } = timeline.observer.presenter;
   const slots = Array.from({ length: recentProposalsMax }, (_, n) => ({
     n,

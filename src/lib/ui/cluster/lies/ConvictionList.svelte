@@ -5,7 +5,6 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
-  import { provenVersionsOf } from './lie-versions.ts';
   import LieValue from './LieValue.svelte';
   import SeeMoment from './SeeMoment.svelte';
   import { momentOfProof } from './proof-moment.ts';
@@ -34,7 +33,7 @@
       <p class="title"><Text value="{name}{mine ? ' (you)' : ''} signed {title}" /></p>
       {#if !effect && story !== ''}<p><Text value={story} /></p>{/if}
       <div class="statements">
-        {#each provenVersionsOf(conviction) as version, i (i)}
+        {#each conviction.versions as version, i (i)}
           {@const subject = statements[i]?.subject}
           {#if i > 0}<span class="differs" role="img" aria-label="contradicts">≠</span>{/if}
           <div class="card">

@@ -17,13 +17,11 @@ import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts'
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { type DisputedSlot, equivocatedIndicesOf, withNewOutcomes } from './disputed-slot.ts';
 import {
-  loggedVersionsOf,
+  groupVersions,
   type LieVersion,
-  provenVersionsOf,
   reportedVersionsOf,
+  wordsForBatch,
 } from './lie-versions.ts';
-
-export type { LieVersion };
 
 export interface DrawnLie {
   /** Stays the same while this lie is drawn, also when its proof arrives. */
@@ -271,6 +269,15 @@ type Drawing = Omit<DrawnLie, 'id' | 'liar' | 'outcomes' | 'isPrivate'>;
 
 const unsigned = { what: 'messages', isSigned: false, isProven: false, comparisons: [] } as const;
 
+/** Groups the other replicas by the write of `liar` that they have executed in the disputed slot. */
+function loggedVersionsOf(outcomes: DisputedSlot['outcomes'], liar: ReplicaId) {
+  const told = Object.entries(outcomes).flatMap(([id, outcome]) => {
+    if (id === liar || outcome.type !== 'executed' || outcome.entry.writer !== liar) return [];
+    return { ...wordsForBatch(outcome.entry.batch), to: [id as ReplicaId] };
+  });
+  return groupVersions(told);
+}
+
 function reportedDrawing(report: NumberedLie, liar: ReplicaId): Drawing {
   const { sent } = report;
   const subject = sent.find((message) => message.subject)?.subject;
@@ -288,7 +295,7 @@ function provenDrawing(conviction: ConvictionView): Drawing {
   const subjects = subjectsOf(conviction);
   const [first, second = first] = subjects;
   const common = commonSubjectOf(subjects);
-  const versions = provenVersionsOf(conviction);
+  const { versions } = conviction;
   return {
     about: common ? shortPositionOf(common) : '',
     what: `${first && first.act === second?.act ? first.act : 'message'}s`,

@@ -1,13 +1,15 @@
-/** Describes which version of a lie each replica received, based on the liar's own report or on the evidence. */
+/**
+ * Who was told what: the versions of a lie, each with its receivers. The liar's own report, the replicas' logs and a proof
+ * (`model/events/evidence-views.ts`) all yield this model, and the ring, the headline, the wall and the inspector show it.
+ */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { LieReport, LieReportMessage } from '#runtime/tab/worker-messages.ts';
-import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
+import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { proposalText } from '#ui/cluster/model/events/proposal-index.ts';
 import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
-import type { DisputedSlot } from './disputed-slot.ts';
 
 /** One version of what a liar said about a subject. An equivocating replica sends several. */
 export interface LieVersion {
@@ -23,14 +25,13 @@ export interface LieVersion {
 
 type Words = Omit<LieVersion, 'to'>;
 
-const plain = (text: string): Words => ({ text, isVerbatim: false });
-
-const verbatim = (text: string, value: string | null): Words =>
-  value === null ? { text, isVerbatim: true } : { text, isVerbatim: true, value };
+export const plainWords = (text: string): Words => ({ text, isVerbatim: false });
 
 export function wordsForBatch(batch: BatchSummary): Words {
   const text = proposalText(batch);
-  return text === '' ? plain('no command') : verbatim(text, colouredValueIn(batch));
+  const value = colouredValueIn(batch);
+  if (text === '') return plainWords('no command');
+  return value === null ? { text, isVerbatim: true } : { text, isVerbatim: true, value };
 }
 
 /** The text of a version without the key that everybody writes: `soup` for `lunch = soup`. Call it after the filter. */
@@ -39,19 +40,26 @@ export function briefTextOf({ text, isVerbatim }: Words): string {
   return isVerbatim && text.startsWith(prefix) ? text.slice(prefix.length) : text;
 }
 
-/** Groups the other replicas by the write of `liar` that they have executed in the disputed slot. */
-export function loggedVersionsOf(
-  outcomes: DisputedSlot['outcomes'],
-  liar: ReplicaId,
-): readonly LieVersion[] {
+/** Joins the versions that have the same words, and leaves out those without a receiver. */
+export function groupVersions(told: readonly LieVersion[]): readonly LieVersion[] {
   const versions = new Map<string, LieVersion>();
-  for (const [id, outcome] of Object.entries(outcomes)) {
-    if (id === liar || outcome.type !== 'executed' || outcome.entry.writer !== liar) continue;
-    const words = wordsForBatch(outcome.entry.batch);
-    const to = [...(versions.get(words.text)?.to ?? []), id as ReplicaId];
-    versions.set(words.text, { ...words, to });
+  for (const version of told) {
+    const to = [...new Set([...(versions.get(version.text)?.to ?? []), ...version.to])];
+    if (to.length > 0) versions.set(version.text, { ...version, to });
   }
   return [...versions.values()];
+}
+
+/** `Ana told Ben “x = 1”, and told Dan “x = 2”.` Empty unless there are two versions. */
+export function describeEquivocation(
+  liar: ReplicaId,
+  versions: readonly LieVersion[],
+  nameOf: (id: ReplicaId) => string,
+): string {
+  const [first, second] = versions.map(({ text, to }) =>
+    to.length > 0 ? `told ${formatShortList(to.map(nameOf))} “${text}”` : `signed “${text}”`,
+  );
+  return second ? `${nameOf(liar)} ${first}, and ${second}.` : '';
 }
 
 /**
@@ -61,19 +69,16 @@ export function loggedVersionsOf(
  */
 export function reportedVersionsOf(told: LieReport, liar: ReplicaId): readonly LieVersion[] {
   const report = aboutFirstPlace(told);
-  const versions = new Map<string, LieVersion>();
-  const add = (words: Words, receivers: readonly ReplicaId[]): void => {
-    const to = [...new Set([...(versions.get(words.text)?.to ?? []), ...receivers])];
-    if (to.length > 0) versions.set(words.text, { ...words, to });
-  };
-  const others = ({ with: ids }: LieReportMessage) => ids.filter((id) => id !== liar);
-  for (const message of report.sent) add(wordsForSent(message, report), others(message));
-  const reached = report.sent.flatMap(others);
-  for (const message of report.instead) {
-    const leftOut = others(message).filter((id) => !reached.includes(id));
-    add(plain(`no ${message.name}`), leftOut);
-  }
-  return [...versions.values()];
+  const sent = report.sent.map((message) => ({
+    ...wordsForSent(message, report),
+    to: message.with.filter((id) => id !== liar),
+  }));
+  const reached = [liar, ...sent.flatMap(({ to }) => to)];
+  const withheld = report.instead.map((message) => ({
+    ...plainWords(`no ${message.name}`),
+    to: message.with.filter((id) => !reached.includes(id)),
+  }));
+  return groupVersions([...sent, ...withheld]);
 }
 
 /** Keeps only the messages about the first slot, because a leader may propose for two slots in one step. */
@@ -92,27 +97,8 @@ function wordsForSent(message: LieReportMessage, { sent, instead }: LieReport): 
   const { carries, subject, name, description } = message;
   if (carries) return wordsForBatch(carries);
   const alike = [...instead, ...sent].filter((other) => other.name === name);
-  if (alike.some((other) => other.carries?.command)) return plain('no command');
+  if (alike.some((other) => other.carries?.command)) return plainWords('no command');
   const isFirst = isSame(alike[0]?.description, description);
-  if (subject) return plain(`${isFirst ? 'a' : 'another'} ${subject.act}`);
-  return plain(isFirst ? name : `another ${name}`);
-}
-
-/**
- * One version for each signed statement. The receivers of a proposal are known from traces. For a vote, the screen only
- * knows which replicas hold the whole evidence.
- */
-export function provenVersionsOf({ statements, holders }: ConvictionView): readonly LieVersion[] {
-  return statements.map(({ kind, subject, value, colouredValue, receivers }, i) => {
-    const to = subject?.act === 'proposal' ? receivers : holders;
-    const other = statements.length > 1 ? statements[1 - i] : undefined;
-    // Two different statements may have the same label: blocks without a command differ only in their digests.
-    const isRepeat = i > 0 && value === other?.value && kind === other.kind;
-    if (value !== null && !isRepeat) {
-      return { ...(colouredValue === null ? plain(value) : verbatim(value, colouredValue)), to };
-    }
-    if (other?.value) return { ...plain('something else'), to };
-    const noun = subject?.act ?? kind.toLowerCase().replace('-', ' ');
-    return { ...plain(`${isRepeat ? 'another' : 'a'} ${noun}`), to };
-  });
+  if (subject) return plainWords(`${isFirst ? 'a' : 'another'} ${subject.act}`);
+  return plainWords(isFirst ? name : `another ${name}`);
 }

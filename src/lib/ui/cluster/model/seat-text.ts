@@ -116,3 +116,9 @@ export function describeLogProgress(
       : `${committedWord} up to ${entry} ${commitIndex}`;
   return `${log} to ${lastIndex}, ${committedWord} to ${commitIndex}`;
 }
+
+/** Looks up the names of `seats` by their ids. */
+export const seatNamesOf =
+  (seats: readonly Pick<SeatView, 'id' | 'name'>[]) =>
+  (id: string): string =>
+    seats.find((seat) => seat.id === id)?.name ?? '?';

@@ -20,22 +20,14 @@ export interface WallRow {
   readonly cells: readonly (WallCell | null)[];
 }
 
-export interface WallReceivedValue {
-  readonly name: string;
-  readonly text: string;
-}
-
 export interface WallTable {
   readonly title: string;
   /** The rows, oldest first. If they do not all fit, the oldest are omitted. */
   readonly facts: readonly WallRow[];
   /** The text below the table. It is the first thing to be omitted when space is short. */
   readonly note: string;
-  /** What liars have told honest seats, if neither evidence nor logs would show it. */
-  readonly lies?: readonly {
-    readonly liar: SeatView;
-    readonly heard: readonly WallReceivedValue[];
-  }[];
+  /** Says what a liar has told honest seats, if neither evidence nor logs would show it; otherwise empty. */
+  readonly lie?: string;
 }
 
 export interface WallTableInput {

@@ -9,7 +9,7 @@
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
   import Ring from '#ui/cluster/stage/ring/Ring.svelte';
   import type { RingWording } from '#ui/cluster/stage/ring/seat-look.ts';
-  import { describeKnownLie, describeEquivocation } from './lies-and-marks.ts';
+  import { describeKnownLie } from './lies-and-marks.ts';
   import { wallLogsTable } from './tables.ts';
   import WallGrid from './WallGrid.svelte';
   import WallTimeBar from './WallTimeBar.svelte';
@@ -67,9 +67,7 @@
   const lie = $derived.by(() => {
     const until = timeTravel().picture ? timeTravel().position : Infinity;
     const earlier = moments.filter(({ at }) => at <= until);
-    const lies = table.lies ?? [];
-    const sentences = lies.map(({ liar, heard }) => describeEquivocation(liar, heard));
-    return sentences.find(Boolean) ?? describeKnownLie(picture, earlier);
+    return table.lie || describeKnownLie(picture, earlier);
   });
   const warning = $derived(part?.buildWallWarning?.(seats) ?? '');
   const isForked = $derived(seats.some(({ fork }) => fork));

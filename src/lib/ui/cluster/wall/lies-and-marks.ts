@@ -1,25 +1,17 @@
 /** For a wall: what a liar has sent to whom, and the marks on its time line. */
-import { formatShortList } from '#ui/base/kit/text/names.ts';
+import {
+  describeEquivocation,
+  groupVersions,
+  wordsForBatch,
+} from '#ui/cluster/lies/lie-versions.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import { isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
-import { proposalText } from '#ui/cluster/model/events/proposal-index.ts';
+import { seatNamesOf } from '#ui/cluster/model/seat-text.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
-import type { WallReceivedValue } from '#ui/cluster/protocols/wall-table.ts';
 import { logRows } from '#ui/cluster/stage/log/log-rows.ts';
 import type { HistoryMoment, StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import { wallSeatStatusOf } from './wall-text.ts';
-
-/** Describes an equivocation: `Ana told Ben “soup”, and told Dan “tea”.` Empty unless `heard` has two versions. */
-export function describeEquivocation(liar: SeatView, heard: readonly WallReceivedValue[]): string {
-  const texts = [...new Set(heard.map(({ text }) => text))].slice(0, 2);
-  if (texts.length < 2) return '';
-  const claims = texts.map((text) => {
-    const names = heard.flatMap((one) => (one.text === text ? one.name : []));
-    return `told ${formatShortList(names)} “${text}”`;
-  });
-  return `${liar.name} ${claims.join(', and ')}.`;
-}
 
 const rowsSearched = 8;
 
@@ -29,15 +21,15 @@ function lieInLogs(seats: readonly SeatView[]): string {
   const rows = liars.length > 0 ? logRows(seats, rowsSearched) : [];
   const sentences = liars.flatMap((liar) =>
     rows.map(({ cells }) => {
-      const heard = cells.flatMap((cell, i) => {
+      const told = cells.flatMap((cell, i) => {
         const seat = seats[i];
         if (cell.kind !== 'entry' || !seat?.summary || seat.liar) return [];
         const { term, batch } = cell.entry;
         if (seat.summary.leader !== liar.id || seat.summary.term !== term || !batch.command)
           return [];
-        return { name: seat.name, text: proposalText(batch) };
+        return { ...wordsForBatch(batch), to: [seat.id] };
       });
-      return describeEquivocation(liar, heard);
+      return describeEquivocation(liar.id, groupVersions(told), seatNamesOf(seats));
     }),
   );
   return sentences.findLast(Boolean) ?? '';

@@ -16,6 +16,11 @@ import type { ProvedFork, ForkSide } from '#runtime/room/accountability/evidence
 import { formatMessage } from '#runtime/tab/message-description.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { FaultDeclaration } from '#runtime/room/messages.ts';
+import {
+  describeEquivocation,
+  type LieVersion,
+  plainWords,
+} from '#ui/cluster/lies/lie-versions.ts';
 import { proposalKey, type ProposalReports } from './proposal-index.ts';
 import type { Viewer } from '#runtime/cluster/seat-views.ts';
 
@@ -37,11 +42,6 @@ export interface SignedStatementView {
    * For a statement without a subject, this is the protocol's description of the statement.
    */
   readonly value: string | null;
-  /** The string that determines the colour of `value`; `null` unless `value` is a command. */
-  readonly colouredValue: string | null;
-  /** The replicas that report having received this proposal; `to` has their names. Empty for other statements. */
-  readonly receivers: readonly MemberId[];
-  readonly to: readonly string[];
 }
 
 /** A member convicted by evidence. */
@@ -60,6 +60,8 @@ export interface ConvictionView {
   readonly claim: string;
   /** The one or two statements that prove the lie, all signed by the accused. */
   readonly statements: readonly SignedStatementView[];
+  /** One version for each statement. */
+  readonly versions: readonly LieVersion[];
   /** The other replicas that report having received all of the statements. */
   readonly holders: readonly MemberId[];
   /** The public key of the accused, which verifies the signatures: 64 hex digits. */
@@ -95,6 +97,14 @@ export function convictionViewOf(
   const { genesis, self, name } = context;
   const kinds = protocolNamed(genesis.protocol).accountability?.kinds ?? [];
   const statements = parts.map((part) => statementOf(part, context, reports));
+  const othersAmong = (ids: readonly MemberId[]) =>
+    genesis.roster.flatMap(({ id }) => (id !== accused && ids.includes(id) ? id : []));
+  const versions = statements.map(({ subject }, i) => {
+    const report = subject && reports[proposalKey(subject)];
+    // The receivers of a proposal are known from traces. Of a vote, the screen only knows who holds the whole evidence.
+    const to = subject?.act === 'proposal' ? (report?.receivers ?? []) : holders;
+    return { ...wordsForStatement(statements, i, report?.value ?? null), to: othersAmong(to) };
+  });
   return {
     id: convictionIdOf(evidence),
     accused,
@@ -102,46 +112,55 @@ export function convictionViewOf(
     mine: accused === self,
     kind,
     title: kinds.find(({ id }) => id === kind)?.title ?? kind,
-    story: storyOf(name(accused), statements),
+    story: namesTwoValues(statements) ? describeEquivocation(accused, versions, name) : '',
     claim,
     statements,
-    holders: genesis.roster.flatMap(({ id }) => (id !== accused && holders.includes(id) ? id : [])),
+    versions,
+    holders: othersAmong(holders),
     publicKey: genesis.roster.find(({ id }) => id === accused)?.publicKey ?? '',
   };
 }
 
 function statementOf(
   statement: Signed,
-  { genesis, name }: EvidenceContext,
+  { genesis }: EvidenceContext,
   reports: ProposalReports,
 ): SignedStatementView {
-  const { body, signer, signature, share } = statement;
+  const { body, signature, share } = statement;
   const { accountability } = protocolNamed(genesis.protocol);
   const subject = accountability?.subjectOf(body) ?? null;
   const words = accountability?.describeBody?.(body) ?? null;
   const report = subject && reports[proposalKey(subject)];
-  const receivers = subject?.act === 'proposal' ? (report?.receivers ?? []) : [];
-  const to = genesis.roster.filter(({ id }) => id !== signer && receivers.includes(id));
   return {
     kind: body.kind,
     text: formatMessage(share === undefined ? body : { ...body, share }),
     signature,
     subject,
     value: report ? report.text || 'no command' : words,
-    colouredValue: report?.value ?? null,
-    receivers: to.map(({ id }) => id),
-    to: to.map(({ id }) => name(id)),
   };
 }
 
-function storyOf(liar: string, [first, second]: readonly SignedStatementView[]): string {
-  if (!first?.value || !second?.value || first.value === second.value) return '';
-  if (!first.subject || first.subject.place !== second.subject?.place) return '';
-  const action = ({ subject, to, value }: SignedStatementView): string => {
-    if (to.length > 0) return `told ${joinNames(to)} “${value}”`;
-    return `${subject?.act === 'vote' ? 'voted for' : 'proposed'} “${value}”`;
-  };
-  return `${liar} ${action(first)}, and ${action(second)}.`;
+/** @param command the value that colours the statement at `index`; `null` unless it is about a command */
+function wordsForStatement(
+  statements: readonly SignedStatementView[],
+  index: number,
+  command: string | null,
+): Omit<LieVersion, 'to'> {
+  const { kind, subject, value } = statements[index] as SignedStatementView;
+  const other = statements.length > 1 ? statements[1 - index] : undefined;
+  // Two different statements may have the same label: blocks without a command differ only in their digests.
+  const isRepeat = index > 0 && value === other?.value && kind === other.kind;
+  if (value !== null && !isRepeat) {
+    return command === null ? plainWords(value) : { text: value, isVerbatim: true, value: command };
+  }
+  if (other?.value) return plainWords('something else');
+  const noun = subject?.act ?? kind.toLowerCase().replace('-', ' ');
+  return plainWords(`${isRepeat ? 'another' : 'a'} ${noun}`);
+}
+
+function namesTwoValues([first, second]: readonly SignedStatementView[]): boolean {
+  if (!first?.value || !second?.value || first.value === second.value) return false;
+  return first.subject !== null && first.subject.place === second.subject?.place;
 }
 
 export function forkViewOf(

@@ -1,7 +1,9 @@
 /** The table for the wall: which orders each honest lieutenant has received, and from whom. */
 import { settingOf } from '#protocols/generals/setting.ts';
 import { detailOf } from '#protocols/generals/summary.ts';
+import { describeEquivocation, groupVersions, plainWords } from '#ui/cluster/lies/lie-versions.ts';
 import { lastShownInstance } from '#ui/cluster/model/consensus-instances.ts';
+import { seatNamesOf } from '#ui/cluster/model/seat-text.ts';
 import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
 import {
   wallTextCell,
@@ -31,12 +33,12 @@ export const buildWallTable: WallTableBuilder = ({ seats, switches }) => {
   const note = isSigned
     ? 'A lieutenant obeys if it has exactly one signed order. Otherwise it retreats.'
     : 'A lieutenant follows the majority of what it was told. On a tie it retreats.';
-  const lies = seats.flatMap((liar, from) => {
-    const heard = seats.flatMap(({ name }, to) => {
+  const lies = seats.map(({ id: liar, liar: status }, from) => {
+    const told = seats.flatMap(({ id }, to) => {
       const text = facts[from]?.cells[to]?.text;
-      return text && text !== 'both' ? { name, text } : [];
+      return status && text && text !== 'both' ? { ...plainWords(text), to: [id] } : [];
     });
-    return liar.liar ? { liar, heard } : [];
+    return describeEquivocation(liar, groupVersions(told), seatNamesOf(seats));
   });
-  return { title: 'What each lieutenant was told', facts, note, lies };
+  return { title: 'What each lieutenant was told', facts, note, lie: lies.find(Boolean) ?? '' };
 };

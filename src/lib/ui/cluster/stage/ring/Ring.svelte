@@ -7,6 +7,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { describeCutLinks, faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
   import { movedAcross } from '#ui/cluster/model/partition.ts';
+  import { seatNamesOf } from '#ui/cluster/model/seat-text.ts';
   import { isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import NameTag from '#ui/cluster/signs/NameTag.svelte';
@@ -82,7 +83,7 @@
     dotValue: () => dotValue,
   });
   const plainColour = $derived(wording?.hasEras === false ? 'var(--term-0)' : undefined);
-  const nameOf = (id: ReplicaId): string => seats.find((seat) => seat.id === id)?.name ?? '?';
+  const nameOf = $derived(seatNamesOf(seats));
   const cuts = $derived(
     describeCutLinks(
       ring.sides.flatMap((side) => faultyLinksOf(side.seats)),

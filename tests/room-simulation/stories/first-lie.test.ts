@@ -65,7 +65,7 @@ function drawingOn(viewer: Person) {
   return (
     lie && {
       ...lie,
-      liar: names([lie.liar])[0],
+      liar: lie.liar && names([lie.liar])[0],
       versions: lie.versions.map(({ text, to }) => [text, ...names(to)].join(' | ')),
       comparisons: lie.comparisons.map((pair) => names(pair).join(' and ')),
     }
@@ -291,7 +291,13 @@ describe('the drawing', () => {
       expect(drawn).toMatchObject({ isSigned: false, isProven: false, comparisons: [] });
       expect(drawn.versions).toContainEqual(expect.stringMatching(/^lunch = chili \| \w+$/));
       expect(ownLiarViewOn(leader).waitsFor).toBeNull();
-      expect(peopleExcept(room.people, leader).map(drawingOn)).toEqual([null, null]);
+      // The others see where the logs have forked, but not who was told what.
+      const onlyFork = {
+        liar: null,
+        versions: [],
+        forkedSlot: expect.stringMatching(/^entry \d+$/),
+      };
+      expect(peopleExcept(room.people, leader).map(drawingOn)).toMatchObject([onlyFork, onlyFork]);
     }));
 
   test('[T6] no screen has it while roles are secret', () =>

@@ -15,11 +15,14 @@ import {
   nextLieSchedule,
   provenLie,
   reportedLie,
+  withoutLiar,
 } from '#ui/cluster/lies/drawn-lie.ts';
 import { ProposalIndex } from '#ui/cluster/model/events/proposal-index.ts';
+import { describeDrawnLie, lieCaptionOf } from '#ui/cluster/stage/ring/lie-layout.ts';
 import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
 import { present } from '../../../setup/present.ts';
+import { seatFixture, summaryFixture, testMemberId } from '../model/fixtures.ts';
 import { playTimeline, putAction } from '../../screens/alone/timeline-helpers.ts';
 
 const silence: NumberedLie = {
@@ -88,12 +91,68 @@ describe('the schedule', () => {
     expect(turnsOf([0, reportedLie(r(0), { ...silence, instead: [] })])).toEqual([null]);
   });
 
-  test('silence is drawn as a missing message, without a signature', () => {
+  test('silence is a missing message, without a signature', () => {
     expect(drawnLieOf(nextLieSchedule(emptyLieSchedule, [told], sceneAt(0)), [], 0)).toMatchObject({
-      versions: [{ text: 'no COMMIT', to: [r(3)] }],
+      versions: [{ text: 'no COMMIT', to: [r(3)], isWithheld: true }],
       isSigned: false,
       isProven: false,
     });
+  });
+});
+
+test('the caption names a message that was withheld, and nothing says that it was sent', () => {
+  const schedule = nextLieSchedule(emptyLieSchedule, [reportedLie(r(0), silence)], sceneAt(0));
+  const lie = present(drawnLieOf(schedule, [], 0));
+  expect(lieCaptionOf(lie, () => 'Dan')).toBe('Dan gets no COMMIT');
+  expect(describeDrawnLie(lie, () => 'Dan')).toBe('Dan gets no COMMIT.');
+});
+
+describe('the slot of a fork', () => {
+  const sides = [0, 1].map((i) => ({ digest: `${i}`, seats: [testMemberId(i)] }));
+  const fork = { of: 'command', index: 2, sides } as const;
+
+  /** @param logs the committed words of each replica. The first two are the sides of the fork */
+  function forkedScene(...logs: readonly string[]): LieScene {
+    const seats = logs.map((words, i) => {
+      const log = words.split(' ').map((value, n) => {
+        const batch = { command: { op: 'put', key: 'lunch', value } } as const;
+        return { index: n + 1, term: 1, kind: 'command', batch } as const;
+      });
+      const summary = summaryFixture({ log, commitIndex: log.length });
+      return { ...seatFixture(i, { summary, fork }), lying: [] };
+    });
+    return { ...sceneAt(0), seats };
+  }
+  const scene = forkedScene('tea soup rice', 'tea cake rice');
+  const drawn = nextLieSchedule(emptyLieSchedule, [], scene);
+
+  test('is drawn although nobody lies, and for a minute at most', () => {
+    const lie = present(drawnLieOf(drawn, [], 0));
+    expect([lie.liar, lieCaptionOf(lie, String)]).toEqual([
+      null,
+      'What each copy executed in slot 2',
+    ]);
+    expect(drawnLieOf(drawn, [], lieDrawnMsMax)).toBeNull();
+  });
+
+  test.each([
+    ['a write', { ...scene, presses: 1 }],
+    ['the logs agree again', forkedScene('tea cake rice', 'tea cake rice')],
+  ])('ends for good after %s', (_, later) => {
+    const ended = nextLieSchedule(drawn, [], later);
+    expect(drawnLieOf(nextLieSchedule(ended, [], scene), [], 0)).toBeNull();
+  });
+
+  test('stays where the liar must not be shown', () => {
+    const both = drawnLieOf(nextLieSchedule(drawn, [reportedLie(r(0), silence)], scene), [], 0);
+    expect(both).toMatchObject({ liar: r(0), forkedSlot: 'slot 2' });
+    expect(withoutLiar(both)).toEqual(drawnLieOf(drawn, [], 0));
+  });
+
+  test('[T4] is not moved by the false log of a replica outside the fork', () => {
+    const falsified = forkedScene('tea soup', 'tea cake', 'junk soup');
+    const schedule = nextLieSchedule(emptyLieSchedule, [], falsified);
+    expect(drawnLieOf(schedule, [], 0)?.forkedSlot).toBe('slot 2');
   });
 });
 

@@ -108,16 +108,22 @@ describe('two words on the stage', () => {
   });
 
   test.each([
-    ['sushi', 'pizza'],
-    ['soup', 'soup'],
-  ])('a fork has its sign while the copies say %s and %s', (one, other) => {
+    ['sushi', 'pizza', true],
+    ['soup', 'soup', false],
+  ])('after a fork, the copies say %s and %s; ≠ stands between them: %s', (one, other, hasSign) => {
     const { ring, looks } = ringOf(seatsOf([one, other, other].map((word) => ({ word, fork }))));
     expect(looks.map(({ isForked, isFaded }) => [isForked, isFaded])).toEqual([
       [true, false],
       [true, false],
       [false, false],
     ]);
-    expect(ring.forkMark?.between).toEqual([0, 1].map((i) => ring.placeOf.get(testMemberId(i))));
+    const places = [0, 1].map((i) => ring.placeOf.get(testMemberId(i)));
+    expect(ring.forkMark?.between ?? null).toEqual(hasSign ? places : null);
+  });
+
+  test('after a fork, ≠ does not come back while one side lags', () => {
+    const lagging = { word: 'pizza', fork, has: { commitIndex: 4 } };
+    expect(ringOf(seatsOf([lagging, { word: 'soup', fork }, 'soup'])).ring.forkMark).toBeNull();
   });
 
   const typed = Array.from({ length: 30 }, (_, i) => `spaghetti carbonara ${i}`);

@@ -1,6 +1,6 @@
 /**
- * What each replica has executed in the slot that a lie is about, by its own report. A replica's last write cannot show
- * that: under BFT the losing word is a valid write, and may commit in the next slot.
+ * What each replica has executed in the slot that a lie or a fork is about, by its own report. A replica's last write
+ * cannot show that: the losing word is a valid write, and may commit in the next slot.
  */
 import type {
   BatchSummary,
@@ -25,12 +25,13 @@ export interface DisputedSlot {
 
 type ReportingSeat = Pick<SeatView, 'id' | 'summary'>;
 
-/** Adds the newest reports to `slot`. A final outcome stays, because replicas report only their newest entries. */
+/** Adds the newest reports to `slot`. A final outcome stays until another entry is executed there, because replicas report only their newest entries. */
 export function withNewOutcomes(slot: DisputedSlot, seats: readonly ReportingSeat[]): DisputedSlot {
   const entries = seats.map(({ id, summary }) => {
     const known = slot.outcomes[id];
     const isFinal = summary && (known?.type === 'executed' || known?.type === 'skipped');
-    return [id, isFinal ? known : outcomeAt(slot.position, summary)] as const;
+    const reported = outcomeAt(slot.position, summary);
+    return [id, isFinal && reported.type !== 'executed' ? known : reported] as const;
   });
   const outcomes = Object.fromEntries(entries);
   return isSame(outcomes, slot.outcomes) ? slot : { ...slot, outcomes };
@@ -46,6 +47,14 @@ function outcomeAt({ field, value }: LogPosition, summary: ReplicaSummary | null
   const later = executed.findIndex(({ term }) => term > value);
   if (later < 0) return { type: 'waiting' };
   return { type: later > 0 || executed[0]?.index === 1 ? 'skipped' : 'unknown' };
+}
+
+/** Whether two replicas have executed different commands in `slot`. */
+export function hasTwoOutcomes({ outcomes }: DisputedSlot): boolean {
+  const commands = Object.values(outcomes).flatMap((outcome) =>
+    outcome.type === 'executed' ? [outcome.entry.batch.command] : [],
+  );
+  return commands.some((command) => !isSame(command, commands[0]));
 }
 
 /** The indices at which other replicas report that they have executed different writes of `liar`, ascending. */

@@ -1,9 +1,10 @@
 /**
  * Models a lie for drawing on the ring: which replica got which version, which replicas compared their versions, and
  * what each has executed in the disputed slot. A liar may lie in every slot, so only its first lie and each new
- * conviction are drawn, one at a time. A picture stays until somebody goes on.
+ * conviction are drawn, one at a time. A picture stays until somebody goes on. The slot of a fork is drawn
+ * in the same way, also if nobody has lied.
  */
-import type { AnyOutline } from '#protocols/registry.ts';
+import type { AnyOutline, RoomProtocolName } from '#protocols/registry.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import {
@@ -12,26 +13,34 @@ import {
   type StatementSubject,
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
+import { disagreementsIn } from '#runtime/room/accountability/harm.ts';
 import type { NumberedLie } from '#runtime/tab/worker-messages.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
-import { type DisputedSlot, equivocatedIndicesOf, withNewOutcomes } from './disputed-slot.ts';
+import {
+  type DisputedSlot,
+  equivocatedIndicesOf,
+  hasTwoOutcomes,
+  withNewOutcomes,
+} from './disputed-slot.ts';
 import {
   groupVersions,
   type LieVersion,
   reportedVersionsOf,
+  sentAmong,
   wordsForBatch,
 } from './lie-versions.ts';
 
 export interface DrawnLie {
   /** Stays the same while this lie is drawn, also when its proof arrives. */
   readonly id: string;
-  readonly liar: ReplicaId;
+  /** `null` if the picture shows only the slot of a fork. */
+  readonly liar: ReplicaId | null;
   /** The position that the lie is about, such as `slot 7`; empty if there is no single position. */
   readonly about: string;
   /** What the liar sent, in the plural: `proposals`, `votes`, `messages`. */
   readonly what: string;
-  /** The versions that the liar sent. There is at least one. */
+  /** The versions that the liar sent. A liar has at least one. */
   readonly versions: readonly LieVersion[];
   /** Whether the liar's signature is on each version. */
   readonly isSigned: boolean;
@@ -39,8 +48,10 @@ export interface DrawnLie {
   readonly isProven: boolean;
   /** Whether only the liar's own screen knows of the lie, because neither a proof nor the logs show it. */
   readonly isPrivate: boolean;
-  /** What each replica has executed at the position `about`; `null` if the lie is about no entry of the log. */
+  /** What each replica has executed in the disputed slot; `null` if no entry of the log has two versions. */
   readonly outcomes: DisputedSlot['outcomes'] | null;
+  /** Names the slot of `outcomes` if it is that of a fork: `slot 7`. Otherwise `about` names it. */
+  readonly forkedSlot?: string;
   /**
    * The replicas that report having seen both versions: a pair that exchanged theirs, or one replica that received
    * both. Empty while this is unknown.
@@ -98,7 +109,7 @@ export interface LieScene {
   readonly protocol: AnyOutline;
   readonly seats: readonly (Pick<
     SeatView,
-    'id' | 'summary' | 'condition' | 'faults' | 'clock' | 'disk' | 'hasLied'
+    'id' | 'summary' | 'condition' | 'faults' | 'clock' | 'disk' | 'hasLied' | 'fork'
   > & { readonly lying: readonly Behaviour[] })[];
   /** Changes when this screen's person writes, or closes the picture. */
   readonly presses: number;
@@ -144,14 +155,21 @@ interface ScheduledLie {
   readonly acts: readonly string[];
 }
 
+interface ScheduledFork extends Pick<ScheduledLie, 'since' | 'acts'> {
+  readonly about: string;
+  readonly slot: DisputedSlot;
+}
+
 /** Tracks which lie is being drawn, and which lies are done. */
 export interface LieSchedule {
   readonly current: ScheduledLie | null;
   /** The keys of the lies that were already drawn or skipped. */
   readonly seen: readonly string[];
+  /** The fork whose slot is drawn. An epoch has only one: `null` before it, and `done` after its picture. */
+  readonly fork: ScheduledFork | 'done' | null;
 }
 
-export const emptyLieSchedule: LieSchedule = { current: null, seen: [] };
+export const emptyLieSchedule: LieSchedule = { current: null, seen: [], fork: null };
 
 /**
  * Decides which lie is drawn in `scene`; returns `before` if nothing has changed. While a lie is drawn, further lies of
@@ -165,15 +183,39 @@ export function nextLieSchedule(
 ): LieSchedule {
   const known = [...given, ...loggedLiesIn(scene)];
   const fresh = known.filter(({ key }) => !before.seen.includes(key));
-  if (fresh.length === 0 && !before.current) return before;
+  const fork = nextFork(before.fork, scene);
+  if (fresh.length === 0 && !before.current && fork === before.fork) return before;
 
   const acts = actsIn(scene);
   const running = acts.every((act) => before.current?.acts.includes(act)) ? before.current : null;
   const chosen = chooseLie(running, fresh.filter(isDrawable), scene.now);
   const current = chosen && { ...withSlot(chosen, fresh, scene), acts };
   const waiting = current ? fresh.filter(({ liar }) => liar !== current.lie.liar) : [];
-  const after = { current, seen: known.flatMap((lie) => (waiting.includes(lie) ? [] : lie.key)) };
+  const seen = known.flatMap((lie) => (waiting.includes(lie) ? [] : lie.key));
+  const after = { current, seen, fork };
   return isSame(after, before) ? before : after;
+}
+
+/** The picture of a fork ends like that of a lie, and also when the logs agree on its slot again. */
+function nextFork(before: LieSchedule['fork'], scene: LieScene): LieSchedule['fork'] {
+  const fork = before ?? newForkIn(scene);
+  if (fork === null || fork === 'done') return fork;
+  const acts = actsIn(scene);
+  const slot = withNewOutcomes(fork.slot, scene.seats);
+  const goesOn = hasTwoOutcomes(slot) && acts.every((act) => fork.acts.includes(act));
+  return goesOn ? { ...fork, slot, acts } : 'done';
+}
+
+/** Any replica can report a false log (T4), so only the logs of the fork's own sides say where it is. */
+function newForkIn(scene: LieScene): ScheduledFork | null {
+  const seats = scene.seats.filter(({ id, fork }) =>
+    fork?.sides.some((side) => side.seats.includes(id)),
+  );
+  const header = { protocol: scene.protocol.name as RoomProtocolName };
+  const [first] = disagreementsIn({ header, seats });
+  if (!first) return null;
+  const slot = { position: { field: 'index', value: first.index }, outcomes: {} } as const;
+  return { about: first.place, slot, since: scene.now, acts: actsIn(scene) };
 }
 
 const isDrawable = (lie: KnownLie): boolean =>
@@ -224,16 +266,36 @@ function withSlot(
 }
 
 /**
- * The lie to draw at `now`. The drawing of a proof is rebuilt on each call, because traces may arrive late.
+ * The picture to draw at `now`. The faces show the slot of a fork, unless the lie has a disputed slot of its own.
  * @param own the replicas that this screen's person controls. Their lies have no time limit
  */
 export function drawnLieOf(
-  { current }: LieSchedule,
+  { current, fork }: LieSchedule,
   convictions: readonly ConvictionView[],
   now: number,
   own: readonly ReplicaId[] = [],
 ): DrawnLie | null {
-  if (!current) return null;
+  const lie = current && lieAt(current, convictions, now, own);
+  // With one version, all faces would say "nothing", and hide the copies for no reason.
+  if (lie?.outcomes && (current?.logged || sentAmong(lie.versions).length > 1)) return lie;
+  if (!fork || fork === 'done' || now >= fork.since + lieDrawnMsMax) {
+    return lie && { ...lie, outcomes: null };
+  }
+  return { ...(lie ?? noLie), outcomes: fork.slot.outcomes, forkedSlot: fork.about };
+}
+
+/** What is left of `lie` on a screen that may not show its liar: the slot of a fork, or nothing. */
+export function withoutLiar(lie: DrawnLie | null): DrawnLie | null {
+  return lie?.forkedSlot ? { ...noLie, outcomes: lie.outcomes, forkedSlot: lie.forkedSlot } : null;
+}
+
+/** The drawing of a proof is rebuilt on each call, because traces may arrive late. */
+function lieAt(
+  current: ScheduledLie,
+  convictions: readonly ConvictionView[],
+  now: number,
+  own: readonly ReplicaId[],
+): DrawnLie | null {
   const { id, lie, since, logged, report, slot } = current;
   const { liar } = lie;
   if (now >= since + lieDrawnMsMax && !own.includes(liar)) return null;
@@ -268,6 +330,7 @@ export function drawnLieOf(
 type Drawing = Omit<DrawnLie, 'id' | 'liar' | 'outcomes' | 'isPrivate'>;
 
 const unsigned = { what: 'messages', isSigned: false, isProven: false, comparisons: [] } as const;
+const noLie = { ...unsigned, id: 'fork', liar: null, about: '', versions: [], isPrivate: false };
 
 /** Groups the other replicas by the write of `liar` that they have executed in the disputed slot. */
 function loggedVersionsOf(outcomes: DisputedSlot['outcomes'], liar: ReplicaId) {

@@ -21,6 +21,8 @@ export interface LieVersion {
   readonly value?: string;
   /** The replicas that received this version, as far as this screen knows. One replica may receive several versions. */
   readonly to: readonly ReplicaId[];
+  /** Set if the liar sent nothing to these replicas, and `text` names what they miss: `no COMMIT`. */
+  readonly isWithheld?: true;
 }
 
 type Words = Omit<LieVersion, 'to'>;
@@ -39,6 +41,9 @@ export function briefTextOf({ text, isVerbatim }: Words): string {
   const prefix = `${lunchKey} = `;
   return isVerbatim && text.startsWith(prefix) ? text.slice(prefix.length) : text;
 }
+
+export const sentAmong = (versions: readonly LieVersion[]): readonly LieVersion[] =>
+  versions.filter(({ isWithheld }) => !isWithheld);
 
 /** Joins the versions that have the same words, and leaves out those without a receiver. */
 export function groupVersions(told: readonly LieVersion[]): readonly LieVersion[] {
@@ -77,6 +82,7 @@ export function reportedVersionsOf(told: LieReport, liar: ReplicaId): readonly L
   const withheld = report.instead.map((message) => ({
     ...plainWords(`no ${message.name}`),
     to: message.with.filter((id) => !reached.includes(id)),
+    isWithheld: true as const,
   }));
   return groupVersions([...sent, ...withheld]);
 }

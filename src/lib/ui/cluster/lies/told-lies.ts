@@ -8,7 +8,7 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import type { LieReportMessage, NumberedLie } from '#runtime/tab/worker-messages.ts';
 import { faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
 import { isSeatAlive, type SeatView } from '#runtime/cluster/seat-view.ts';
-import type { DrawnLie } from './drawn-lie.ts';
+import { type DrawnLie, withoutLiar } from './drawn-lie.ts';
 
 /** The replicas that get no message from `sender` now, as far as this screen knows. */
 export function unreachedFrom(sender: MemberId, seats: readonly SeatView[]): readonly MemberId[] {
@@ -78,10 +78,10 @@ export function withoutAbsentReceivers(
   lie: DrawnLie | null,
   seats: readonly SeatView[],
 ): DrawnLie | null {
-  if (!lie?.isPrivate) return lie;
+  if (!lie?.isPrivate || !lie.liar) return lie;
   const unreached = unreachedFrom(lie.liar, seats);
   const versions = lie.versions
     .map((version) => ({ ...version, to: version.to.filter((id) => !unreached.includes(id)) }))
     .filter(({ to }) => to.length > 0);
-  return versions.length > 0 ? { ...lie, versions } : null;
+  return versions.length > 0 ? { ...lie, versions } : withoutLiar(lie);
 }

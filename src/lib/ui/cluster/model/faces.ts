@@ -16,7 +16,7 @@ export interface Face {
   readonly key: string | null;
   /** The value; `null` if the store does not have the key. */
   readonly word: string | null;
-  /** In the picture of a lie: why the replica has no `word` in the disputed slot. */
+  /** In the picture of a lie or a fork: why the replica has no `word` in the disputed slot. */
   readonly blank?: 'nothing' | typeof noCommandLabel | 'unknown';
   readonly colour: string;
   /** Whether this face differs from the cluster's only because its replica has not executed the later writes yet. */
@@ -53,7 +53,7 @@ function contentInSlot(outcome: SlotOutcome | undefined): FaceContent {
 /**
  * @param seats have passed the text filter
  * @param otherValues stand on the stage too, and need colours of their own
- * @param outcomes in the picture of a lie, the faces show these instead of the last writes
+ * @param outcomes in the picture of a lie or a fork, the faces show these instead of the last writes
  */
 export function facesOf(
   seats: readonly SeatView[],

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { captionOf } from '#ui/cluster/headline/headline.ts';
+  import { withoutLiar } from '#ui/cluster/lies/drawn-lie.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
   import Ring from './ring/Ring.svelte';
 
@@ -13,7 +14,9 @@
 
 <div class="captioned">
   <!-- A lie is drawn only with its proof. -->
-  <Ring picture={{ ...picture, lie: picture.lie?.isProven ? picture.lie : null }} />
+  <Ring
+    picture={{ ...picture, lie: picture.lie?.isProven ? picture.lie : withoutLiar(picture.lie) }}
+  />
   <p class="caption number small soft">
     <Explained text={captionOf(picture)} />
   </p>

@@ -2,6 +2,7 @@
   import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
+  import { withoutLiar } from '#ui/cluster/lies/drawn-lie.ts';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import { getRoomProtocol, setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { ProtocolWallModule, WallTable } from '#ui/cluster/protocols/wall-table.ts';
@@ -42,7 +43,7 @@
     statusOf: (seat) => wallSeatStatusOf(seat, seats, room.screen),
   });
   /** The wall does not reveal a lie that only its own tab knows of. */
-  const drawnLie = $derived(picture.lie?.isPrivate ? null : picture.lie);
+  const drawnLie = $derived(picture.lie?.isPrivate ? withoutLiar(picture.lie) : picture.lie);
   const moments = $derived(
     timeTravel().run.moments.filter((one) => one.picture.header.epoch === epoch && one.at >= since),
   );
@@ -91,7 +92,7 @@
           <p class="key soft">
             <Text value="The number in a circle is its {room.screen.terms.era}." />
           </p>
-        {:else}
+        {:else if !drawnLie?.outcomes}
           <p class="key soft">Each circle is a copy, and shows its last write.</p>
         {/if}
       </section>

@@ -7,7 +7,7 @@ import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { epochTimingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
-import { drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
+import { drawnLieOf, withoutLiar } from '#ui/cluster/lies/drawn-lie.ts';
 import {
   inFlightMessagesMax,
   areHeartbeatsShown,
@@ -82,7 +82,7 @@ export function simulatedPicture(
     header: { ...picture.header, epoch: viewContext.genesis.epoch },
     commands,
     store: { ...own.store, holder: viewContext.name(own.id) },
-    lie: lie?.isProven ? lie : null,
+    lie: lie?.isProven ? lie : withoutLiar(lie),
   };
 }
 

@@ -114,7 +114,11 @@ export function lieScheduleAfter(
   return nextLieSchedule(before?.lieSchedule ?? emptyLieSchedule, [...proven, ...told], {
     now: at,
     protocol,
-    seats: replicas.map((replica) => ({ ...replica, hasLied: replica.lies.length > 0 })),
+    seats: replicas.map((replica) => ({
+      ...replica,
+      hasLied: replica.lies.length > 0,
+      fork: cluster.reportedFork,
+    })),
     presses: commands.at(-1)?.id ?? 0,
   });
 }

@@ -70,7 +70,7 @@
         fork: { of: 'command', index: 1, sides: [{ digest: '', seats: [id] }] },
       },
       words:
-        'Part of a fork (≠): copies have committed different things. No later write repairs that',
+        'Part of a fork: copies have committed different things (≠). A later write can hide that, but not repair it',
     },
   ];
   const nodes: readonly Sample[] = $derived([

@@ -1,14 +1,14 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
 
-  /** The line below the picture of a lie. It says what the circles show, and has the button that ends the picture. */
-  const { lie, onClose }: { readonly lie: DrawnLie; readonly onClose: (() => void) | undefined } =
-    $props();
-  const text = $derived(
-    lie.outcomes ? `What each copy executed in ${lie.about}` : 'Who was told what',
-  );
+  /** The line below the picture of a lie or a fork. It says what the circles show, and has the button that ends the picture. */
+  interface Props {
+    readonly text: string;
+    readonly of: 'lie' | 'fork';
+    readonly onClose: (() => void) | undefined;
+  }
+  const { text, of, onClose }: Props = $props();
 </script>
 
 <div class="caption">
@@ -18,7 +18,7 @@
       <button
         class="quiet"
         type="button"
-        aria-label="Close the picture of the lie"
+        aria-label="Close the picture of the {of}"
         onclick={onClose}
       >
         <Icon name="close" size={16} />

@@ -19,6 +19,7 @@
   import FaceLegend from './FaceLegend.svelte';
   import { boxStyle, centreOf, type Point } from './geometry.ts';
   import type { RingPlace } from './layout.ts';
+  import { lieCaptionOf } from './lie-layout.ts';
   import LieCaption from './LieCaption.svelte';
   import RingFork from './RingFork.svelte';
   import RingLabel from './RingLabel.svelte';
@@ -240,7 +241,11 @@
         faces={[...ring.faces.bySeat.values()]}
         bottom={ring.captionHeight}
       />{/if}
-    {#if lie}<LieCaption {lie} onClose={onCloseLie} />{/if}
+    {#if lie}<LieCaption
+        text={lieCaptionOf(lie, nameOf)}
+        of={lie.liar ? 'lie' : 'fork'}
+        onClose={onCloseLie}
+      />{/if}
     {#if ring.youTag && !isWall}
       <div class="you" style={boxStyle(ring.youTag)} aria-hidden="true">
         <NameTag text="you" isMine />

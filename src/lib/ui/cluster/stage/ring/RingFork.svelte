@@ -3,7 +3,7 @@
   import type { ForkMark } from './fork-mark.ts';
   import { centreOf, trimSegment } from './geometry.ts';
 
-  /** Draws the sign of a fork. It stays when later writes make the faces alike again. */
+  /** Draws the sign of a fork. */
   const { mark, radius }: { readonly mark: ForkMark; readonly radius: number } = $props();
   const [from, to] = $derived(trimSegment(...mark.between, radius));
   const { x, y } = $derived(centreOf(mark.box));

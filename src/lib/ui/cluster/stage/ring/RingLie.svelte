@@ -24,7 +24,7 @@
     readonly faces: Faces;
   }
   const { lie, stage, reach, nameOf, faces }: Props = $props();
-  const signature = $derived(lie.isSigned ? `signed by ${nameOf(lie.liar)}` : '');
+  const signature = $derived(lie.isSigned && lie.liar ? `signed by ${nameOf(lie.liar)}` : '');
   const layout = $derived(lieLayoutOf(lie, { ...stage, signature }));
 </script>
 
@@ -39,8 +39,8 @@
   />
 {/snippet}
 
+<p class="unseen"><Text value={describeDrawnLie(lie, nameOf, faces.bySeat)} /></p>
 {#if layout}
-  <p class="unseen"><Text value={describeDrawnLie(lie, nameOf, faces.bySeat)} /></p>
   <div class="lie" aria-hidden="true" style:font-size="{stage.font}px">
     <svg>
       {#each layout.marks as { box, between }, i (i)}

@@ -4,7 +4,7 @@ import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
-import { briefTextOf, type LieVersion } from '#ui/cluster/lies/lie-versions.ts';
+import { briefTextOf, type LieVersion, sentAmong } from '#ui/cluster/lies/lie-versions.ts';
 import { describeFace, type Face } from '#ui/cluster/model/faces.ts';
 import {
   boxAround,
@@ -72,18 +72,20 @@ const cardStyles = [
 const wholeTextWidthMin = 10;
 type CardStyle = (typeof cardStyles)[number];
 
-/** Positions the cards and comparison marks of a lie; `null` if the liar is not in the ring. */
+/** Positions the cards and comparison marks of a lie; `null` if no liar is in the ring. */
 export function lieLayoutOf(lie: DrawnLie, stage: LieStage): LieLayout | null {
-  const liar = stage.placeOf.get(lie.liar);
+  const liar = lie.liar && stage.placeOf.get(lie.liar);
   if (!liar) return null;
   const placesOf = (ids: readonly ReplicaId[]): Point[] =>
     ids.flatMap((id) => stage.placeOf.get(id) ?? []);
-  const whole = lie.versions.slice(0, cardsMax).map((version) => ({
-    version,
-    text: briefTextOf(version),
-    to: placesOf(version.to.filter((id) => id !== lie.liar)),
-    box: null,
-  }));
+  const whole = sentAmong(lie.versions)
+    .slice(0, cardsMax)
+    .map((version) => ({
+      version,
+      text: briefTextOf(version),
+      to: placesOf(version.to.filter((id) => id !== lie.liar)),
+      box: null,
+    }));
   // A word for `lunch` stands alone, also if its batch has more commands.
   const hasOnlyWords = whole.every(({ version, text }) => text !== version.text);
   const perVersion = hasOnlyWords ? shortened(whole) : whole;
@@ -230,18 +232,36 @@ function pointsAround(ideal: Point, area: Box): readonly Point[] {
   return [ideal, ...grid.sort((a, b) => a.away - b.away)];
 }
 
+/** Says who misses a message, which no arrow can show: `Ben and Dan get no COMMIT`. Empty if nobody does. */
+function omissionText({ versions }: DrawnLie, nameOf: (id: ReplicaId) => string): string {
+  const { to = [], text = '' } = versions.find(({ isWithheld }) => isWithheld) ?? {};
+  return text && `${formatShortList(to.map(nameOf))} ${to.length > 1 ? 'get' : 'gets'} ${text}`;
+}
+
+/** The line below the picture. */
+export function lieCaptionOf(lie: DrawnLie, nameOf: (id: ReplicaId) => string): string {
+  if (lie.outcomes) return `What each copy executed in ${lie.forkedSlot ?? lie.about}`;
+  return omissionText(lie, nameOf) || 'Who was told what';
+}
+
 /** The picture of a lie, for screen readers. */
 export function describeDrawnLie(
   lie: DrawnLie,
   nameOf: (id: ReplicaId) => string,
   faces: ReadonlyMap<ReplicaId, Face> = new Map(),
 ): string {
-  const versions = lie.versions.map((version) => {
+  const versions = sentAmong(lie.versions).map((version) => {
     const text = `“${briefTextOf(version)}”`;
     return version.to.length > 0 ? `${text} to ${formatShortList(version.to.map(nameOf))}` : text;
   });
   const about = lie.about === '' ? '' : `For ${lie.about}, `;
-  const sent = `${about}${nameOf(lie.liar)} ${lie.isSigned ? 'signed and sent' : 'sent'} ${versions.join(', and ')}.`;
+  const verb = lie.isSigned ? 'signed and sent' : 'sent';
+  const sent =
+    lie.liar &&
+    versions.length > 0 &&
+    `${about}${nameOf(lie.liar)} ${verb} ${versions.join(', and ')}.`;
+  const omission = omissionText(lie, nameOf);
+  const place = lie.forkedSlot ? `in ${lie.forkedSlot}` : 'there';
   const comparisons = lie.comparisons
     .slice(0, marksMax)
     .map(
@@ -252,7 +272,7 @@ export function describeDrawnLie(
     : [];
   const executed = [...new Set(copies.map(({ text }) => text))].map((text) => {
     const names = copies.flatMap((copy) => (copy.text === text ? nameOf(copy.id) : []));
-    return `Executed there by ${formatShortList(names)}: ${text}.`;
+    return `Executed ${place} by ${formatShortList(names)}: ${text}.`;
   });
-  return [sent, ...comparisons, ...executed].join(' ');
+  return [sent, omission && `${omission}.`, ...comparisons, ...executed].filter(Boolean).join(' ');
 }

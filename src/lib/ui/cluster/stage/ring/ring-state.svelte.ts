@@ -100,7 +100,13 @@ export class RingState {
   );
 
   /** The box for the sign of a fork; `null` without one. */
-  readonly forkMark = $derived(forkMarkOf(this.#seats, this.placeOf, this.layout));
+  readonly forkMark = $derived(
+    forkMarkOf(
+      { seats: this.#seats, faces: this.faces, cutOff: this.cutOff },
+      this.placeOf,
+      this.layout,
+    ),
+  );
 
   readonly #taken = $derived([
     ...(this.forkMark ? [this.forkMark.box] : []),

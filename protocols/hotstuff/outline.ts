@@ -127,7 +127,7 @@ const sharedUiTerms: Omit<Terms, 'letters'> = {
   entries: 'blocks',
   committedWord: 'committed',
   noop: 'empty block',
-  emptyLogText: 'No block yet. Write something, and watch it being agreed on.',
+  emptyLogText: 'No block yet.',
   positionText: (index) => `command ${index}`,
   executedOneText: (index, command) => `Committed and executed: ${command} (command ${index})`,
   executedText: (count, upTo) =>

@@ -79,7 +79,7 @@ const terms: Terms = {
   entries: 'slots',
   committedWord: 'committed',
   noop: 'null request',
-  emptyLogText: 'No slot is used yet. Write something, and watch the replicas agree.',
+  emptyLogText: 'No slot is used yet.',
   positionText: (index) => `command ${index}`,
   executedOneText: (index, command) => `Committed and executed: ${command} (command ${index})`,
   executedText: (count, upTo) =>

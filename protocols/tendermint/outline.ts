@@ -35,7 +35,7 @@ const terms: Terms = {
   entries: 'heights',
   committedWord: 'committed',
   noop: 'empty batch',
-  emptyLogText: 'Nothing is committed yet. Write something, and watch the replicas vote.',
+  emptyLogText: 'Nothing is committed yet.',
   positionText: (index) => `command ${index}`,
   executedOneText: (index, command) => `Committed and executed: ${command} (command ${index})`,
   executedText: (count, upTo) =>

@@ -166,8 +166,49 @@ describe('faults', () => {
     const asking: Change = { says: { term: 2, role: 'candidate', leader: null } };
     const now = pictureOf('pbft', [crashed, benLeads, { says: followsBen }, asking]);
     expect(words(now, after(calm, now, 100))).toBe(
-      'Ana has crashed. The others need a new primary. | Ben claims to lead, but too few follow so far.',
+      'Ana has crashed. Ben claims to lead. | Too few follow. Dan asks for a new primary. 3 of 4 must agree.',
     );
+  });
+
+  describe.each(['raft', 'multipaxos', 'vr', 'zab', 'pbft'] as const)('under %s', (protocol) => {
+    const lost: Change = { says: { term: 2, role: 'follower', leader: null } };
+    const liar: Change = { ...lost, liar: protocol === 'pbft' ? 'convicted' : 'declared' };
+
+    test.each<[string, Change[]]>([
+      ['a crash', [crashed, benLeads, lost, lost]],
+      ['the own crash', [{ ...me, ...crashed }, benLeads, lost, lost]],
+      [
+        'a partition',
+        [
+          { ...cutFrom(2, 3, 4, 5, 6), ...lost },
+          { ...cutFrom(2, 3, 4, 5, 6), ...lost },
+          benLeads,
+          lost,
+          lost,
+          lost,
+          lost,
+        ],
+      ],
+      ['a lie', [liar, benLeads, lost, lost]],
+      ['the start', [lost, benLeads, lost, lost]],
+    ])('no headline asks for a leader above a crown, after %s', (_, changes) => {
+      const picture = pictureOf(protocol, changes);
+      const before = pictureOf(
+        protocol,
+        changes.map(() => ({})),
+      );
+      for (const context of [{}, after(before, picture, 100)]) {
+        expect(words(picture, context)).toMatch(/claims to lead/);
+        expect(words(picture, context)).not.toMatch(/needs? a new|choose a/);
+        expect(headlineOf(picture, context).isLeaderless).toBe(false);
+      }
+    });
+
+    test('the crown of a leader that is cut off is explained', () => {
+      const picture = pictureOf(protocol, [cutFrom(1, 2, 3), lost, lost, lost]);
+      expect(words(picture)).toContain('Ana still believes that it leads.');
+      expect(headlineOf(picture).isLeaderless).toBe(true);
+    });
   });
 
   test('backups of PBFT change their primary only for a command that waits', () => {
@@ -175,6 +216,8 @@ describe('faults', () => {
     expect(words(picture, { room: roomOf({ writing: 'off' }) })).toContain(
       'once a command has waited too long. Write something',
     );
+    // Nobody can write in *Look back*, or in a saved run.
+    expect(words(picture, after(picture, picture, 0))).not.toContain('Write');
   });
 
   test('silence is no crash: the screen does not say that nobody can commit', () => {

@@ -19,6 +19,7 @@ const headline = (topic: HeadlineTopic, reason = ''): Headline => ({
   offer: null,
   needsNewCluster: false,
   faultsKey: '',
+  isLeaderless: false,
   claims: { leader: null, canCommit: [], cannotCommit: [], convicted: [] },
 });
 
@@ -41,6 +42,12 @@ test('a long headline gives way sooner once somebody else leads', () => {
   const shown = headline('election', 'x'.repeat(500));
   const claims = { ...shown.claims, leader: testMemberId(1) };
   expect(holdMsOf(shown, { ...headline('new leader'), claims })).toBe(readingMs.min);
+});
+
+test('"need a new leader" gives way as soon as the ring shows a crown', () => {
+  const { shown, holder } = showing({ ...headline('election'), isLeaderless: true });
+  holder.update(headline('new leader'), 'live');
+  expect(shown).toEqual(['election', 'new leader']);
 });
 
 test('the newest headline follows, and those in between are never shown', () => {

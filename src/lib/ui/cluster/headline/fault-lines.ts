@@ -11,6 +11,7 @@ import { type HeadlineLine, wordsOf } from './line.ts';
 import {
   absencePredicates,
   absenceSentences,
+  claimantsOf,
   clause,
   electionSentence,
   goalOf,
@@ -27,6 +28,7 @@ import {
   seatsWithIds,
   sentences,
   successionSentence,
+  vacancySentence,
   whyAway,
 } from './phrases.ts';
 import { mayTakePart } from './reach.ts';
@@ -58,8 +60,8 @@ function othersOf(situation: Situation, away: readonly SeatView[]) {
     };
   }
   if (needsLeader(situation)) {
-    const outcome = `The others need a new ${protocol.terms.roles.leader}.`;
-    return { outcome, reason: electionSentence(situation) };
+    const usual = `The others need a new ${protocol.terms.roles.leader}.`;
+    return { outcome: vacancySentence(situation, usual), reason: electionSentence(situation) };
   }
   if (leader && formerLeader) {
     const outcome = `${leads(situation, leader)} now.`;
@@ -175,7 +177,11 @@ function leadersSentence(situation: Situation, side: Side): string {
   const deposed = up.find((seat) => !side.includes(seat) && seat.summary?.role === 'leader');
   const name = deposed && (deposed === you ? 'Your replica' : bidiIsolate(deposed.name));
   const belief = name && `${staleLeaderText(name, deposed.summary?.term ?? 0)}.`;
-  if (!leader) return sentences(`That side needs a new ${roles.leader} first.`, belief);
+  const claimant = claimantsOf(situation).find((seat) => side.includes(seat));
+  const vacancy = claimant
+    ? `${clause(situation, [claimant], ['claims', 'claim'])} to lead that side.`
+    : `That side needs a new ${roles.leader} first.`;
+  if (!leader) return sentences(vacancy, belief);
   if (belief || !formerLeader) return sentences(`${leads(situation, leader)} that side.`, belief);
   const former = `${clause(situation, [formerLeader], ['led', 'led'])} before.`;
   return sentences(former, successionSentence(situation, leader));
@@ -238,40 +244,35 @@ export function electionLine(situation: Situation): HeadlineLine | null {
   const { formerLeader: former, protocol, up, faultyLinks, you } = situation;
   const role = protocol.terms.roles.leader;
   const line = { topic: 'election', tone: 'warning', why: whys.election } as const;
-  const claimants = up.filter(
-    (seat) => seat.summary?.role === 'leader' && seat !== former && !isCutOff(situation, seat),
-  );
+  const reason = electionSentence(situation);
   if (former && whyAway(situation, former) === 'silent') {
     const loyal = up.filter((seat) => seat !== you && seat.summary?.leader === former.id);
     const isCut = faultyLinks.some(({ a, b }) => a === former.id || b === former.id);
-    const reason = sentences(
-      isCut ? linksSentence(situation) : 'It may be slow, gone or cut off.',
+    const cause = isCut ? linksSentence(situation) : 'It may be slow, gone or cut off.';
+    const state =
       loyal.length > 0
         ? `${clause(situation, loyal, ['still follows', 'still follow'])} it.`
-        : electionSentence(situation),
-    );
+        : sentences(vacancySentence(situation, ''), reason);
     const title = [`No news from ${namesOf(situation, [former])}, the last ${role}.`] as const;
-    return { ...line, title, reason, tone: 'grey', why: whys.silence, subject: former.id };
+    const silence = { tone: 'grey', why: whys.silence, subject: former.id } as const;
+    return { ...line, ...silence, title, reason: sentences(cause, state) };
   }
-  const reason =
-    claimants.length > 0
-      ? `${clause(situation, claimants, ['claims', 'claim'])} to lead, but too few follow so far.`
-      : electionSentence(situation);
   const [cause] = former ? absenceSentences(situation, [former]) : [];
-  if (cause) return { ...line, title: [cause, `The others need a new ${role}.`], reason };
+  const vacancy = (subject: string) => vacancySentence(situation, `${subject} need a new ${role}.`);
+  if (cause) return { ...line, title: [cause, vacancy('The others')], reason };
   const hasHadLeader = former || up.some(({ summary }) => summary?.commitIndex);
   if (hasHadLeader) {
     const [absence] = absenceSentences(situation, situation.voters);
     return {
       ...line,
-      title: [`The replicas need a new ${role}.`],
+      title: [vacancy('The replicas')],
       reason: sentences(absence, reason),
     };
   }
   return {
     ...line,
     topic: 'starting',
-    title: [`The replicas choose a ${role}.`],
+    title: [vacancySentence(situation, `The replicas choose a ${role}.`)],
     reason,
     tone: 'plain',
   };

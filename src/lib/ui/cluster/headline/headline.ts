@@ -39,7 +39,7 @@ import {
   ownLieLine,
 } from './lie-lines.ts';
 import { type HeadlineLine, type HeadlineOffer, titleText } from './line.ts';
-import { dependenceSentence, sentences, whyAway } from './phrases.ts';
+import { claimantsOf, dependenceSentence, needsLeader, sentences, whyAway } from './phrases.ts';
 import {
   type HeadlineContext,
   type HeadlinePicture,
@@ -56,6 +56,8 @@ export interface Headline extends HeadlineLine {
   readonly claims: ClusterClaims;
   /** Changes when a fault begins or ends. The ring shows that at once, so the headline must follow soon. */
   readonly faultsKey: string;
+  /** Whether the cluster needs a leader, and no replica that takes part wears a crown. */
+  readonly isLeaderless: boolean;
 }
 
 /**
@@ -104,6 +106,7 @@ export function headlineOf(picture: HeadlinePicture, context: HeadlineContext = 
     needsNewCluster: needsNewCluster(situation),
     claims: situation.claims,
     faultsKey: faultsKeyOf(situation),
+    isLeaderless: needsLeader(situation) && claimantsOf(situation).length === 0,
   };
 }
 

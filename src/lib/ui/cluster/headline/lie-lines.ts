@@ -19,12 +19,14 @@ import {
   goalOf,
   isStalled,
   leads,
+  mayAskForWrite,
   namesOf,
   needsLeader,
   progressSentence,
   reachesQuorum,
   seatsWithIds,
   sentences,
+  vacancySentence,
 } from './phrases.ts';
 import { leftAloneOf, newsMs, pictureBefore, type Situation } from './situation.ts';
 import { whys } from './whys.ts';
@@ -215,7 +217,10 @@ function aftermathSentence(situation: Situation): string {
     return `${clause(situation, [leader], ['is', 'are'])} still the ${role}. Only a timeout replaces a ${role}; a conviction does not.`;
   }
   if (needsLeader(situation))
-    return `The replicas need a new ${role}. A timeout starts the change.`;
+    return vacancySentence(
+      situation,
+      `The replicas need a new ${role}. A timeout starts the change.`,
+    );
   if (leader && formerLeader && claims.convicted.includes(formerLeader.id)) {
     return `${leads(situation, leader)} now. A timeout replaced ${namesOf(situation, [formerLeader])}, not the conviction.`;
   }
@@ -244,7 +249,7 @@ function versionsSentence(situation: Situation, { versions }: DrawnLie): string 
 /** Whether the ring began to draw its lie within the last `newsMs`. */
 export function hasNewDrawnLie(situation: Situation): boolean {
   const { lie } = situation.picture;
-  return lie !== null && pictureBefore(situation, newsMs)?.lie?.id !== lie.id;
+  return Boolean(lie?.liar) && pictureBefore(situation, newsMs)?.lie?.id !== lie?.id;
 }
 
 /** Says what this replica's lie waits for. Empty if it waits for nothing, or has had its effect. */
@@ -257,13 +262,13 @@ export function lieWaitSentence({ you, liar, harm }: Situation): string {
 /** Says that the cluster has no leader or a new one; otherwise empty. The headline of a lie must not hide that. */
 function leadershipSentence(situation: Situation): string {
   const { leader, formerLeader } = situation;
-  if (needsLeader(situation)) return 'Nobody leads now.';
+  if (needsLeader(situation)) return vacancySentence(situation, 'Nobody leads now.');
   return leader && formerLeader ? `${leads(situation, leader)} now.` : '';
 }
 
 /** The headline for a lie of this screen's replica. Only this screen knows the details. */
 export function ownLieLine(situation: Situation): HeadlineLine | null {
-  const { you, liar, picture, protocol, room, claims } = situation;
+  const { you, liar, picture, protocol, claims } = situation;
   if (!you || !(liar ? liar.lying.length > 0 : you.liar)) return null;
   const why = explainFaultTolerance(liarsToleratedIn(picture));
   const line = { topic: 'own lie', tone: 'fail', why } as const;
@@ -272,7 +277,7 @@ export function ownLieLine(situation: Situation): HeadlineLine | null {
   if (liar && wait) {
     const isAlone = leftAloneOf(situation).includes(you);
     const reason = sentences(
-      room?.writing !== 'on' && liar.press,
+      mayAskForWrite(situation) && liar.press,
       liar.doing.replace(/^You/, 'Then you'),
       liar.isTold && leadershipSentence(situation),
       absenceSentences(situation, situation.voters)[0],

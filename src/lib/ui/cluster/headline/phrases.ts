@@ -4,7 +4,7 @@ import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { spareFaultVerb } from '#ui/cluster/lies/fault-budget.ts';
 import { instanceSentence } from '#ui/cluster/model/consensus-instances.ts';
-import { isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
+import { isLeading, isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { countsAsLiar, leadershipOf } from './claims.ts';
 import type { Absence } from './reach.ts';
 import type { Situation } from './situation.ts';
@@ -64,6 +64,17 @@ export const reachesQuorum = ({ up, sides, picture }: Situation): boolean =>
 
 export const needsLeader = ({ protocol, leader }: Situation): boolean =>
   leadershipOf(protocol) === 'stable' && !leader;
+
+/** The replicas that wear a crown on the ring, and take part. Without a {@link Situation.leader}, too few follow them. */
+export const claimantsOf = (situation: Situation): readonly SeatView[] =>
+  situation.up.filter((seat) => isLeading(seat) && !isCutOff(situation, seat));
+
+/** Says that there is no leader: `usual`, unless the ring shows a crown that would contradict it. */
+export function vacancySentence(situation: Situation, usual: string): string {
+  const claimants = claimantsOf(situation);
+  if (claimants.length === 0) return usual;
+  return `${clause(situation, claimants, ['claims', 'claim'])} to lead.`;
+}
 
 export const absencePredicates: Readonly<Record<Absence | 'cut off', Predicate>> = {
   crashed: ['has crashed', 'have crashed'],
@@ -150,9 +161,30 @@ export function progressSentence(situation: Situation): string {
   return leads(situation, leader) + (canCommit ? `, and the cluster ${goesOn}` : '.');
 }
 
-/** Says what must happen before the cluster has a leader. */
+/** Whether a sentence may ask for a write. In the past there is none, and in a prepared run it would leave the script. */
+export function mayAskForWrite({ room, history }: Situation): boolean {
+  if (room) return room.writing !== 'on';
+  return !history || history.now >= (history.run.end ?? Infinity);
+}
+
+/** Explains each crown that the ring shows without a leader, and says what must happen before the cluster has one. */
 export function electionSentence(situation: Situation): string {
-  const { protocol, up, room, picture, voters } = situation;
+  const { picture, voters, up } = situation;
+  const isAsking = up.some(({ summary }) => summary?.role === 'candidate');
+  if (claimantsOf(situation).length > 0) {
+    const needed = `${picture.header.quorum} of ${voters.length} must agree.`;
+    return sentences('Too few follow.', isAsking ? changeSentence(situation) : needed);
+  }
+  const deposed = up.find(isLeading);
+  const belief = ['still believes that it leads', 'still believe that you lead'] as const;
+  return sentences(
+    deposed && `${clause(situation, [deposed], belief)}.`,
+    changeSentence(situation),
+  );
+}
+
+function changeSentence(situation: Situation): string {
+  const { protocol, up, picture, voters } = situation;
   const { votedForLabel, roles } = protocol.terms;
   const needed = `${picture.header.quorum} of ${voters.length}`;
   const candidates = up.filter(({ summary }) => summary?.role === 'candidate');
@@ -163,7 +195,7 @@ export function electionSentence(situation: Situation): string {
   if (!protocol.backupsWatchRequests) {
     return `After a timeout, a replica starts the change. ${needed} must agree.`;
   }
-  const hint = room?.writing === 'on' ? '' : 'Write something to see it.';
+  const hint = mayAskForWrite(situation) && 'Write something to see it.';
   return sentences(`They change the ${roles.leader} once a command has waited too long.`, hint);
 }
 

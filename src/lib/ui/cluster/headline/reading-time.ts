@@ -33,6 +33,8 @@ const buttonsOf = ({ offer, needsNewCluster, blamed = [] }: Headline) => [
 
 /** The total time for which the headline `shown` stays on screen before `next` may replace it, in ms. */
 export function holdMsOf(shown: Headline, next: Headline): number {
+  // The ring shows a new crown at once, and "The others need a new leader" must not stand above it.
+  if (shown.isLeaderless && !next.isLeaderless) return 0;
   if (shown.faultsKey !== next.faultsKey) return glanceMs;
   const isOtherTopic = shown.topic !== next.topic;
   const isOtherCase = isOtherTopic || !isSame(shown.claims.canCommit, next.claims.canCommit);

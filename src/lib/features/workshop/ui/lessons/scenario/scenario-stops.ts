@@ -41,7 +41,8 @@ const cut = (script: Script, until: number): Script => ({
 
 /** Lists the moments at which playback pauses: the start, and then the stops of each version of the scenario. */
 export async function scenarioStopsOf(scenario: Scenario): Promise<readonly ScenarioStop[]> {
-  const { script, versions, intro = `${scenario.title}. Nothing has happened yet.` } = scenario;
+  const { script, versions, title } = scenario;
+  const { intro = `${title.replace(/\.$/, '')}. Nothing has happened yet.` } = scenario;
   const all: ScenarioStop[] = [
     { title: 'Start', at: 0, text: intro, version: versions[0] as ScenarioVersion },
   ];

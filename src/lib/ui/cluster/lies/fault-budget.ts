@@ -2,6 +2,7 @@
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { FaultBudgetView } from './forensics.ts';
 import { type SeatView, isVotingNow, isAwaitingFirstReport } from '#runtime/cluster/seat-view.ts';
+import { isUntrusted } from '#runtime/cluster/verdicts.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 
 export interface FaultBudgetUsage {
@@ -72,11 +73,15 @@ function exceededText(
   return `. More than ${title} tolerates: it ${stands} still until somebody is back, and loses nothing`;
 }
 
-/** How many replicas are reachable and declare that they lie. They count against f although they seem healthy. */
+/**
+ * How many replicas are reachable and declare that they lie. They count against f although they seem healthy.
+ * @param budget `null` in a picture of the past, where only the seats tell
+ */
 export function countActiveLiars(
   budget: FaultBudgetView | null,
   seats: readonly SeatView[],
 ): number {
-  const reachable = seats.filter(isVotingNow).map(({ id }) => id);
-  return (budget?.declared ?? []).filter(({ id }) => reachable.includes(id)).length;
+  const isFaulty = (seat: SeatView): boolean =>
+    budget ? budget.declared.some(({ id }) => id === seat.id) : isUntrusted(seat);
+  return seats.filter(isVotingNow).filter(isFaulty).length;
 }

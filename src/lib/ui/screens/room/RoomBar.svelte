@@ -12,6 +12,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import ClusterStatus from '#ui/panels/layout/ClusterStatus.svelte';
   import TopBar from '#ui/panels/layout/TopBar.svelte';
   import FacilitatorTools, {
@@ -24,7 +25,7 @@
   import type { RoomSheet } from './RoomSheets.svelte';
   import type { RoomActions, RoomView } from './room-view.ts';
 
-  /** The bar of a running room: its code, its status as it is now, a facilitator's tools, and the menu. */
+  /** The bar of a running room: its code, the status of the cluster on the stage, a facilitator's tools, and the menu. */
   interface Props {
     readonly view: RoomView;
     readonly actions: RoomActions;
@@ -35,6 +36,8 @@
   }
   const { view, actions, back, lessons, menuItems, onSheet }: Props = $props();
   const { header } = $derived(view);
+  const timeTravel = getTimeTravel();
+  const past = $derived(timeTravel().picture);
   const wide = new MediaQuery(media.wide);
   const phone = new MediaQuery(media.phone);
   const showsCode = $derived(!header.group && (!back || !phone.current));
@@ -85,8 +88,8 @@
       <Icon name="qr" size={18} /><span translate="no">{header.code}</span>
     </button>
   {/if}
-  <ClusterStatus picture={view} budget={view.forensics?.budget ?? null}>
-    <RoomBadges {header} />
+  <ClusterStatus picture={past ?? view} budget={past ? null : (view.forensics?.budget ?? null)}>
+    {#if !past || past.header.epoch === header.epoch}<RoomBadges {header} />{/if}
   </ClusterStatus>
   {#snippet tools()}
     {@render toolButtons(inBar)}

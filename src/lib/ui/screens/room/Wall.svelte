@@ -1,9 +1,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { protocolNamed } from '#protocols/registry.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Headline from '#ui/cluster/headline/Headline.svelte';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
-  import { describeQuorumCounts } from '#ui/cluster/status/status-text.ts';
+  import { describeQuorumCounts, quorumCountsOf } from '#ui/cluster/status/status-text.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { fileRemediesOf } from './file-remedies.ts';
   import type { RoomActions, RoomView } from './room-view.ts';
@@ -16,17 +17,19 @@
   const { view, actions, notes, foot, children }: Props = $props();
   const { header } = $derived(view);
   const timeTravel = getTimeTravel();
+  const picture = $derived(timeTravel().picture ?? view);
+  const counts = $derived(quorumCountsOf(picture.seats, picture.header.quorum));
 </script>
 
 <SlideLayout isWall {notes} {foot}>
   {#snippet head()}
-    <h1><Text value={header.protocolTitle} /></h1>
-    <p class="soft number"><Text value={describeQuorumCounts(header)} /></p>
+    <h1><Text value={protocolNamed(picture.header.protocol).title} /></h1>
+    <p class="soft number"><Text value={describeQuorumCounts(counts)} /></p>
   {/snippet}
   {@render children()}
   {#snippet caption()}
     <Headline
-      picture={timeTravel().picture ?? view}
+      {picture}
       room={header}
       isWall
       onNewCluster={header.facilitator

@@ -56,6 +56,8 @@ export class PictureHistory {
       lie,
       isForked,
     });
+    // A lobby has no cluster to look back at.
+    if (seats.length === 0) return picture;
     const moments = thinned([...this.#run.moments, { at, picture, sent }], at);
     const most = Math.ceil(seatPicturesMax / Math.max(5, seats.length));
     this.#run = { moments: moments.slice(-most), events: view.events };

@@ -1,5 +1,7 @@
 /** Each part that the session and the screen join gets its call. Other stories look closely at each of these parts. */
 import { expect, test } from 'vitest';
+import { writeLineOf } from '#ui/panels/controls/commands/write-line.ts';
+import { dockLineText } from '#ui/panels/controls/dock-line.ts';
 import { present } from '../../../setup/present.ts';
 import type { Person } from '../../person.ts';
 import {
@@ -38,9 +40,17 @@ import {
 } from '../helpers/story.ts';
 import { harmIn } from '#runtime/cluster/verdicts.ts';
 
+/** The line of the dock's card *Write*. */
+function writeLineOn(viewer: Person): string {
+  const people = { nameOf: () => '', isSelf: () => false };
+  const context = { run: { moments: [] }, people, findLostWrites: null };
+  return dockLineText(writeLineOf(viewOf(viewer), context));
+}
+
 test('a new epoch ends the old replicas, their cuts and their commands, and keeps a wrong clock', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
     setClockRate([cleo], 0.01);
+    await writeKey(room, ana, 'answered', screenWaitMsMax);
     await press(room, ben, 'Cut off');
     sendCommand(ben, 'put lost = x');
     await room.pass(500);
@@ -48,7 +58,12 @@ test('a new epoch ends the old replicas, their cuts and their commands, and keep
     await expectOnScreens(room, room.people, epochOn, 2);
     await expectEvent(room, ben, 'Cluster 2 begins');
     expect(commandLineOn(ben, 'put lost = x')).toMatchObject({ state: 'unknown' });
+    expect(writeLineOn(ana)).toBe('Press a word, and see how it spreads.');
+    expect(writeLineOn(ben)).toContain('got no answer');
     await writeKey(room, ben, 'lunch', screenWaitMsMax);
+    expect(writeLineOn(ben)).toContain('is acknowledged');
+    // *Look back* begins with the first cluster, not with the lobby.
+    expect(present(ana.screen).timeTravel.run.moments[0]?.picture.seats).toHaveLength(3);
     expect(room.world.inspectReplicas()).toHaveLength(3);
     expect(deviceFaultsOn(ana, cleo)).toEqual(['slow clock 1/100×']);
   }));

@@ -26,6 +26,8 @@ export interface CommandHistoryEntry {
   readonly latencyMs: number | null;
   /** Log position at which it executed; `null` if it has none. */
   readonly index: number | null;
+  /** Set if an earlier cluster acknowledged it. That says nothing about the copies of the present one. */
+  readonly isOfEarlierCluster?: true;
 }
 
 /** The maximum number of commands in the history. */
@@ -120,13 +122,14 @@ export class CommandHistory {
     return this.#lines.find((line) => line.id === sent.line);
   }
 
-  /** The client's session is over: the outcome of unanswered commands stays unknown. */
+  /** The client's session has ended with its cluster: the outcome of unanswered commands stays unknown. */
   forgetWaiting(): void {
+    this.settle(Infinity, 0, 0);
     this.#waiting.clear();
-    this.#lines = this.#lines.map((line) =>
-      line.state === 'waiting'
-        ? { ...line, state: 'unknown', outcome: 'no answer before the cluster was changed' }
-        : line,
-    );
+    this.#lines = this.#lines.map((line) => {
+      if (line.state === 'done') return { ...line, isOfEarlierCluster: true };
+      if (line.state !== 'waiting') return line;
+      return { ...line, state: 'unknown', outcome: 'no answer before the cluster was changed' };
+    });
   }
 }

@@ -62,7 +62,8 @@
             />{/if}
         </span>
         <span class="small soft number where">
-          {#if command.index !== null}<Text
+          {#if command.isOfEarlierCluster}<Text value="an earlier cluster" />
+          {:else if command.index !== null}<Text
               value={room.screen.terms.positionText(command.index)}
             />{/if}
           {#if command.latencyMs !== null}<b>

@@ -63,6 +63,8 @@
   const findLostWrites = $derived(loadLosses && loadedFinder);
   const lostWrites = $derived(ownLostWrites(findLostWrites?.(shown.seats, people) ?? [], view));
 
+  const hasFuture = $derived(timeTravel().position < (timeTravel().run.end ?? -Infinity));
+
   const line = $derived.by((): DockLine => {
     if (past) return closedLine;
     if (problem !== '') return { main: problem, tone: 'fail' };
@@ -70,7 +72,7 @@
       return { main: 'The copies have this word already.', after: 'Press another.', tone: 'plain' };
     const help = commandHelpFor(typed);
     if (help) return { main: '', after: help, tone: 'plain' };
-    return writeLineOf(view, { run: timeTravel().run, people, findLostWrites });
+    return writeLineOf(view, { run: timeTravel().run, hasFuture, people, findLostWrites });
   });
 
   export function focus() {

@@ -23,6 +23,8 @@ type WriteView = Pick<ControlsView, 'header' | 'seats' | 'commands'>;
 export interface WriteLineContext {
   /** The run's history, used to look up what the logs held before a command was sent. */
   readonly run: Pick<StageHistory, 'moments'>;
+  /** Whether a simulated run goes on after the moment on the stage, as a prepared scenario does. */
+  readonly hasFuture?: boolean;
   readonly people: PeopleDirectory;
   /** Finds the writes that the protocol has lost; `null` if the protocol never loses writes. */
   readonly findLostWrites: LostWritesFinder | null;
@@ -41,9 +43,17 @@ const writingLines: Readonly<Record<WriteView['header']['writing'], DockLine>> =
   off: { main: '', after: 'Press a word, and see how it spreads.', tone: 'plain' },
 };
 
+const branchLine: DockLine = {
+  main: '',
+  after: 'A write here begins a new branch.',
+  tone: 'plain',
+};
+
 export function writeLineOf(view: WriteView, context: WriteLineContext): DockLine {
   const newest = view.commands.at(-1);
-  if (!newest) return writingLines[view.header.writing];
+  if (!newest || newest.isOfEarlierCluster) {
+    return context.hasFuture ? branchLine : writingLines[view.header.writing];
+  }
   const before = context.run.moments.findLast(({ at }) => at <= newest.moment)?.picture.seats;
   const lost = before && lostSince(before, view, context);
   if (lost) return { main: lost.text, tone: 'fail' };
@@ -108,7 +118,8 @@ function isCommitted(
   { seats, commands, before }: WriteView & { readonly before: readonly SeatView[] },
   people: PeopleDirectory,
 ): boolean {
-  const isTwin = (one: CommandHistoryEntry) => one.id !== id && one.text === text;
+  const isTwin = (one: CommandHistoryEntry) =>
+    one.id !== id && one.text === text && !one.isOfEarlierCluster;
   if (commands.some((one) => isTwin(one) && one.state === 'waiting')) return false;
   const firstNew =
     1 +

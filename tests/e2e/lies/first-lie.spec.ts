@@ -57,7 +57,8 @@ test('alone, the liar chooses who is told which word, and tells the same lie und
 
   const ring = page.getByRole('region', { name: 'Cluster' });
   await expect(page.getByText('Ana has gnocchi, and Ida has falafel.')).toBeVisible();
-  await expect(ring).toContainText('Executed there by Ida: falafel.');
+  // The liar takes the word of the next leader, and that depends on the moment of the press.
+  await expect(ring).toContainText(/Executed there by (Eva and )?Ida: falafel\./);
   await press(buttonNamed(page, 'Try it under PBFT'));
   await expect(ring).toContainText(/Eva signed and sent .*“falafel” to Ida\b/);
   await expect(ring).toContainText('Executed there by Eva, Ida, Leo and 2 more: gnocchi.');

@@ -35,7 +35,7 @@ async function expectLedgers(within: Locator, liars: string): Promise<void> {
 function forgeSignatures(file: string): void {
   const forged = gunzipSync(readFileSync(file))
     .toString()
-    .replace(/^\{"type":"proof".*$/gm, (line) =>
+    .replace(/^.*"event":\{"type":"(convicted|forked)".*$/gm, (line) =>
       line.replace(/("signature":").{8}/g, '$1abababab'),
     );
   writeFileSync(file, gzipSync(forged));

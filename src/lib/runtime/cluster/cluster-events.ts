@@ -49,7 +49,7 @@ export interface EpochStart {
   readonly self: MemberId | null;
 }
 
-export type CommandAnswer = Pick<
+export type SettledAnswer = Pick<
   SettledCommand,
   'id' | 'result' | 'index' | 'latencyMs' | 'served' | 'tentative'
 >;
@@ -84,7 +84,7 @@ export type ClusterEvent =
   | { readonly type: 'doubt'; readonly replica: ReplicaId; readonly slot: number }
   /** The observer's client sends a command, or gets its answer. */
   | { readonly type: 'sent'; readonly id: number; readonly command: ClientCommand }
-  | { readonly type: 'answer'; readonly answer: CommandAnswer }
+  | { readonly type: 'answer'; readonly answer: SettledAnswer }
   /** Whether an automatic write of the observer waits for its answer. */
   | { readonly type: 'writing'; readonly isWaiting: boolean }
   /** A line for the list of events, such as a facilitator's order. */

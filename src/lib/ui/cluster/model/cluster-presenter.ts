@@ -107,12 +107,13 @@ export class ClusterPresenter {
     options: PresenterOptions,
   ): ClusterPresenter {
     before?.advance(Infinity);
-    options.commands.forgetWaiting();
     if (before && isSame(before.state.genesis, epoch.genesis)) {
       before.model = new ClusterModel(epoch, options.eventLog.now());
       before.#order = new CausalOrderBuffer(epoch.self, 0, options.seesAcross);
+      options.commands.clear();
       return before;
     }
+    options.commands.forgetWaiting();
     const presenter = new ClusterPresenter(epoch, options);
     presenter.logger.newEpoch(epoch.genesis);
     return presenter;

@@ -7,7 +7,7 @@ import {
   storeErrors,
 } from '#protocols/shared/contract/service/commands.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
-import type { CommandAnswer } from '#runtime/cluster/cluster-events.ts';
+import type { SettledAnswer } from '#runtime/cluster/cluster-events.ts';
 import { markCommandVerbatim } from '../untrusted/mark-verbatim.ts';
 import { describeCommandError, leavesOutcomeOpen } from './command-error-text.ts';
 
@@ -56,7 +56,7 @@ function stateOf(result: Result): CommandHistoryEntry['state'] {
 }
 
 /** How a read was served, and whether the answer came before the commit. */
-function servedText(command: ClientCommand, { served, tentative, index }: CommandAnswer): string {
+function servedText(command: ClientCommand, { served, tentative, index }: SettledAnswer): string {
   const read = command.op === 'get' ? command.read : null;
   if (read !== null && served === 'log' && index === 0) return 'without a log: may be out of date';
   const tooFew = read === 'quorum' && served === 'log';
@@ -72,7 +72,7 @@ export class CommandHistory {
   readonly #waiting = new Map<number, { readonly line: number; readonly command: ClientCommand }>();
   #nextLine = 1;
   /** Answers whose commits are not on the screen yet, and when each came. */
-  #early: readonly (readonly [CommandAnswer, number])[] = [];
+  #early: readonly (readonly [SettledAnswer, number])[] = [];
 
   get lines(): readonly CommandHistoryEntry[] {
     return this.#lines;
@@ -90,7 +90,7 @@ export class CommandHistory {
   }
 
   /** Buffers an answer that arrived at `now` (in ms) until `settle` shows it. */
-  answered(answer: CommandAnswer, now: number): void {
+  answered(answer: SettledAnswer, now: number): void {
     this.#early = [...this.#early, [answer, now]];
   }
 
@@ -99,14 +99,14 @@ export class CommandHistory {
    * answer before the screen shows the commit. No answer waits for longer than `patienceMs`.
    */
   settle(committed: number, now: number, patienceMs: number): void {
-    const isEarly = ([{ index, tentative }, cameAt]: readonly [CommandAnswer, number]): boolean =>
+    const isEarly = ([{ index, tentative }, cameAt]: readonly [SettledAnswer, number]): boolean =>
       index > committed && !tentative && now - cameAt < patienceMs;
     for (const early of this.#early) if (!isEarly(early)) this.settled(early[0]);
     this.#early = this.#early.filter(isEarly);
   }
 
   /** Shows an answer at once, and returns its line. */
-  settled(answer: CommandAnswer): CommandHistoryEntry | undefined {
+  settled(answer: SettledAnswer): CommandHistoryEntry | undefined {
     const { id, index, result, latencyMs } = answer;
     const sent = this.#waiting.get(id);
     if (!sent) return;
@@ -120,6 +120,13 @@ export class CommandHistory {
         : line,
     );
     return this.#lines.find((line) => line.id === sent.line);
+  }
+
+  /** Forgets all commands, as a reload does. */
+  clear(): void {
+    this.#lines = [];
+    this.#early = [];
+    this.#waiting.clear();
   }
 
   /** The client's session has ended with its cluster: the outcome of unanswered commands stays unknown. */

@@ -5,17 +5,11 @@ import { doubleVote } from '#protocols/pbft/evidence.ts';
 import { buildEvidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import { checkTranscript } from '#runtime/replay/verify/transcript.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
-import { clusterIdOf, genesisText, type Genesis } from '#runtime/room/epoch/genesis.ts';
-import { ProposalIndex } from '#ui/cluster/model/events/proposal-index.ts';
+import { genesisText, type Genesis } from '#runtime/room/epoch/genesis.ts';
 import { PlaybackEvidence } from '#ui/screens/saved-run/playback-evidence.ts';
 import { commit } from '../../../protocols/pbft/forensic-statements.ts';
 import { weakMembers } from '../../room/weak-keys.ts';
-import {
-  memberIdOfSeat,
-  pbftGenesis,
-  signedBySeat,
-  signedGenesisLine,
-} from './transcript-fixtures.ts';
+import { pbftGenesis, signedBySeat, signedGenesisLine } from './transcript-fixtures.ts';
 
 const problemsOf = (line: object) =>
   checkTranscript([JSON.stringify({ type: 'genesis', ...line })]).problems.map(
@@ -27,12 +21,8 @@ function playEvidence(genesis: Genesis) {
   const context = verificationContextOf(genesis);
   const twice = ['a', 'b'].map((name) => signedBySeat(0, commit(0, 1, name), context));
   const evidence = buildEvidence(doubleVote, twice, context);
-  const playback = new PlaybackEvidence(genesis, () => 'Ana', new ProposalIndex('pbft'));
-  return playback.offer(memberIdOfSeat(1), {
-    type: 'evidence',
-    cluster: clusterIdOf(genesis),
-    evidence,
-  });
+  const playback = new PlaybackEvidence(genesis, () => 'Ana');
+  return playback.verify({ type: 'convicted', evidence, holders: [] });
 }
 
 describe.each(weakMembers)('a key $kind', (weak) => {
@@ -50,8 +40,8 @@ describe.each(weakMembers)('a key $kind', (weak) => {
     expect(problemsOf(signedGenesisLine(genesis))).toEqual([expect.stringContaining('Eva')]);
   });
 
-  test('voids the evidence of a saved run', async () => {
-    expect(await playEvidence(pbftGenesis)).toMatchObject([{ type: 'convicted' }]);
-    expect(await playEvidence(genesis)).toEqual([]);
+  test('voids the evidence of a saved run', () => {
+    expect(playEvidence(pbftGenesis)).toMatchObject([{ type: 'convicted' }]);
+    expect(playEvidence(genesis)).toEqual([]);
   });
 });

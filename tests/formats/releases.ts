@@ -2,7 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { onTestFinished } from 'vitest';
 import { listFilesUnder } from '#cli/setup/files.mjs';
-import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+import { loadProtocol } from '#protocols/load.ts';
+import { protocolNamed, type AnyProtocol, type ProtocolName } from '#protocols/registry.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
 
 const folder = 'tests/formats';
 
@@ -28,4 +30,21 @@ export function shiftProtocolVersion(name: ProtocolName, by: number): void {
   const { version } = outline;
   Object.assign(outline, { version: version + by });
   onTestFinished(() => void Object.assign(outline, { version }));
+}
+
+/** Gives a protocol a core that differs from its first step on, until the test ends. Its messages get another field. */
+export async function changeCore(name: ProtocolName): Promise<void> {
+  const protocol = await loadProtocol(protocolNamed(name));
+  const { create } = protocol;
+  const changed = (effect: Effect<unknown, unknown>): Effect<unknown, unknown> =>
+    effect.type === 'send'
+      ? { ...effect, message: { ...Object(effect.message), added: 1 } }
+      : effect;
+  const timer = { type: 'setTimer', timer: 'added', ticksMin: 1, ticksMax: 1 } as const;
+  const createChanged: AnyProtocol['create'] = (context) => {
+    const core = create(context);
+    return { state: core.state, step: (event) => [timer, ...core.step(event).map(changed)] };
+  };
+  Object.assign(protocol, { create: createChanged });
+  onTestFinished(() => void Object.assign(protocol, { create }));
 }

@@ -136,9 +136,9 @@ async function textOf(open: OpenSample, version: number): Promise<unknown> {
   }
 }
 
-describe.each(samples)('%s', (_title, { name, version }, open) => {
+describe.each(samples)('%s', (_title, { name, version, oldest = version }, open) => {
   test.each([
-    ['an older', version - 1],
+    ['an older', oldest - 1],
     ['a newer', version + 1],
   ])('of %s version gets one sentence', async (which, other) => {
     const sentence = new RegExp(`^This ${name} is from ${which} version of Synod, so [^.]+\\.$`);

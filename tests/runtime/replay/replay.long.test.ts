@@ -25,6 +25,7 @@ import {
   incarnationNumberOf,
   recordLikeTabs,
 } from './saved-run-fixtures.ts';
+import { changeCore } from '../../formats/releases.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 
@@ -251,11 +252,12 @@ describe('a file', () => {
   const raft = recordLikeTabs('raft');
   const incarnation = raft.slice(0, 1);
 
-  test('of another version of the protocol says so', async () => {
-    const report = await played('raft', incarnation, { genesis: { protocolVersion: 99 } });
-    expect(report.state).toBe('not replayed');
-    expect(report.incarnations[0]?.result).toMatch(
-      /It ran version 99 of Raft; this is version \d+\./,
+  test('of another version of the protocol is replayed, and says so if it differs', async () => {
+    const changes = { genesis: { protocolVersion: 1 } };
+    expect((await played('raft', incarnation, changes)).state).toBe('equal');
+    await changeCore('raft');
+    expect((await played('raft', incarnation, changes)).difference?.because).toMatch(
+      /It ran version 1 of Raft; this is version \d+\./,
     );
   });
 

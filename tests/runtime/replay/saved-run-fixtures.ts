@@ -8,7 +8,6 @@ import type {
 } from '#runtime/room/recording/saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { gzip, concatChunks, encodeJsonLine } from '#runtime/room/recording/gzip-lines.ts';
-import { storedFormats } from '#runtime/version/formats.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import {
   recordIncarnations,
@@ -20,11 +19,16 @@ import { memberOfClient } from '#runtime/simulator/client-members.ts';
 export const testCodeVersion = '0123456789abcdef';
 export const testSavedRunHeader: SavedRunHeader = {
   type: 'run',
-  version: storedFormats.savedRun.version,
+  // The last format without a record.
+  version: 4,
   room: 'K7PQ2X',
   savedAt: 0,
   anonymous: false,
   missing: [],
+  names: [],
+  recordBytes: 0,
+  gaps: [],
+  omitted: [],
 };
 
 /** Has only the form of a deal: a replay takes coins and batches from the recorded answers. */

@@ -2,7 +2,9 @@
  * Puts the steps of all recorded incarnations into one order: a step comes after the steps that sent what it received, and
  * otherwise by time. Each device has its own clock, so their differences are estimated first.
  */
+import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaStepId } from '#runtime/host/trace.ts';
 
 /** The data of a step that determines its place in the order. */
 export interface StepPosition {
@@ -12,7 +14,13 @@ export interface StepPosition {
    * The sender of the message that this step received, and how many steps the sender's incarnation had taken by then.
    * `null` if the step received no message.
    */
-  readonly received: { readonly from: ReplicaId; readonly steps: number } | null;
+  readonly received: {
+    readonly from: ReplicaId;
+    readonly steps: number;
+    /** The step that sent the message, and what the message was. The order does not depend on them. */
+    readonly sentIn?: ReplicaStepId | undefined;
+    readonly message?: MessageSummary;
+  } | null;
 }
 
 export interface IncarnationSteps {

@@ -2,10 +2,11 @@
 import * as v from 'valibot';
 import { declaredLies, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import type { DurableState } from '#protocols/shared/contract/replica.ts';
+import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
+import type { DurableState, Event } from '#protocols/shared/contract/replica.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { Service } from '#protocols/shared/contract/service/service.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { faultlessDevice } from '#runtime/controls/actions.ts';
@@ -27,8 +28,10 @@ import {
   durableStateFromRecords,
 } from '#runtime/tab/replica/recorder.ts';
 import type { AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
+import { checksumOfValue } from '#runtime/tab/storage/checksum.ts';
 import { summarizeReplica } from '#runtime/host/replica-summary.ts';
 import type { StepPosition, IncarnationSteps } from './causal-order.ts';
+import { summarizeStoredMessage } from './recorded-messages.ts';
 
 type Step = Extract<SavedRunLine, { type: 'step' }>;
 
@@ -82,6 +85,8 @@ export class ReplayedIncarnation implements IncarnationSteps {
   device = faultlessDevice;
   /** The replica's current lies, as declared to the other members. A change replaces the array. */
   declared: readonly Behaviour[] = [];
+  /** Whether a lie has changed a message in this incarnation. */
+  hasLied = false;
   /** Whether this is a restart: the disk was not empty at the start. */
   isLater = false;
   difference: ReplayDifference | null = null;
@@ -99,6 +104,9 @@ export class ReplayedIncarnation implements IncarnationSteps {
   #current: AnyReplica | null = null;
   #sandbox: Promise<Sandbox> | null = null;
   #proofCount = 0;
+  #lies: readonly Behaviour[] = [];
+  /** The last received message of each name. Equal ones share it, because `marks` stays in memory. */
+  readonly #lastMessages = new Map<string, MessageSummary>();
   /** The content of the disk, for the next lie that reads it. */
   #disk: DurableState = new Map();
 
@@ -113,8 +121,8 @@ export class ReplayedIncarnation implements IncarnationSteps {
     options: ReplayedIncarnationOptions,
   ): Promise<ReplayedIncarnation> {
     const incarnation = new ReplayedIncarnation(head, options);
-    incarnation.problem = options.anonymous ? withoutValues : versionProblem(head);
-    if (incarnation.problem === null) await incarnation.#start();
+    if (options.anonymous) incarnation.problem = withoutValues;
+    else await incarnation.#start();
     return incarnation;
   }
 
@@ -156,7 +164,7 @@ export class ReplayedIncarnation implements IncarnationSteps {
       this.#honest = core;
       this.#current = core;
     } catch {
-      this.refuse('No replica can start from its head.');
+      this.#leaveUnplayed('No replica can start from its head.');
     }
   }
 
@@ -201,8 +209,14 @@ export class ReplayedIncarnation implements IncarnationSteps {
     return this.marks.length;
   }
 
-  /** A summary of the replica's current state; `null` if the incarnation cannot be replayed. */
+  /** Whether today's core has given the recorded effects in all steps so far, whichever version recorded them. */
+  get isReproduced(): boolean {
+    return this.problem === null && this.difference === null;
+  }
+
+  /** A summary of the replica's current state; `null` unless the recording {@link isReproduced}. */
   get summary(): ReplicaSummary | null {
+    if (!this.isReproduced) return null;
     const { protocol } = this.head.genesis;
     try {
       return (
@@ -225,57 +239,93 @@ export class ReplayedIncarnation implements IncarnationSteps {
       else if (++this.#proofCount <= inputBudgets.recording.proofsMax) {
         this.proofs.set(this.steps, [...(this.proofs.get(this.steps) ?? []), line.message]);
       }
-    } catch (error) {
-      if (error instanceof NotAllowed) this.#leaveUnplayed(notAllowed);
-      else this.refuse(`It is damaged after step ${this.steps}.`);
+    } catch {
+      this.refuse(`It is damaged after step ${this.steps}.`);
     }
   }
 
   #step(recorded: Step): void {
-    const { at, event, effects, clock } = recorded;
-    const given = eventFromRecording(event);
-    const from = 'from' in given && v.is(replicaIdSchema, given.from) ? given.from : null;
-    const seat = this.head.genesis.roster.findIndex(({ id }) => id === from);
-    this.marks.push({ at, received: from && { from, steps: clock?.[seat] ?? 0 } });
-    if (given.type === 'start') this.isLater = given.durable.size > 0;
-    this.effects = effects.filter((effect) => typeof effect !== 'number');
-    if (!this.#current || this.difference) return;
-    const step = this.steps;
+    const event = eventFromRecording(recorded.event);
+    this.marks.push({ at: recorded.at, received: this.#receiptIn(event, recorded) });
+    if (event.type === 'start') this.isLater = event.durable.size > 0;
+    const now = this.#stepCore(event, recorded);
+    this.effects = this.isReproduced ? now : resolveChecksums(recorded.effects, now);
+    // Only a core can tell whether a lie has changed a message. Without one, assume that it has.
+    if (!this.isReproduced && this.#lies.length > 0) this.#noteLie();
+  }
+
+  #receiptIn(event: Event<unknown>, { clock, sentIn }: Step): StepPosition['received'] {
+    if (!('from' in event) || !v.is(replicaIdSchema, event.from)) return null;
+    const { protocol, roster } = this.head.genesis;
+    const { from } = event;
+    const steps = clock?.[roster.findIndex(({ id }) => id === from)] ?? 0;
+    const summary = summarizeStoredMessage(protocolNamed(protocol), event.message);
+    const last = this.#lastMessages.get(summary.name);
+    const message = last && isSame(last, summary) ? last : summary;
+    this.#lastMessages.set(message.name, message);
+    return { from, steps, sentIn, message };
+  }
+
+  /**
+   * Returns the core's effects, and notes the first difference. The core goes on after that, because its effects may
+   * still match the checksums of a busy replica.
+   */
+  #stepCore(event: Event<unknown>, recorded: Step): readonly unknown[] {
+    if (!this.#current) return [];
+    const { steps: step } = this;
     try {
-      const now = this.#current.step(given);
-      const isEqual =
-        now.length === effects.length &&
-        now.every((one, i) => matchesRecordedEffect(one, effects[i]));
-      if (isEqual) this.effects = now;
-      else this.difference = { step, recorded, now: { effects: now } };
+      const effects = this.#current.step(event);
+      const isEqual = (): boolean =>
+        effects.length === recorded.effects.length &&
+        effects.every((one, i) => matchesRecordedEffect(one, recorded.effects[i]));
+      if (!this.difference && !isEqual()) this.difference = { step, recorded, now: { effects } };
+      return effects;
     } catch (error) {
-      this.difference = { step, recorded, now: { failure: String(error).slice(0, failureMax) } };
+      this.difference ??= { step, recorded, now: { failure: String(error).slice(0, failureMax) } };
+      this.#current = null;
+      return [];
     }
   }
 
-  async #setLies(behaviours: Extract<SavedRunLine, { type: 'lies' }>['behaviours']): Promise<void> {
+  #noteLie(): void {
+    this.hasLied = true;
+    this.declared = declaredLies(this.#lies, { hasLied: true });
+  }
+
+  async #setLies(behaviours: readonly Behaviour[]): Promise<void> {
+    this.#lies = behaviours;
     this.declared = declaredLies(behaviours, { hasLied: false });
     const create = this.#create;
     const honest = this.#honest;
-    if (!create || !honest) return;
+    if (!create || !honest || !this.#current) return;
     const { member: self, genesis } = this.head;
     const epoch = epochSettingOf(genesis);
     const { voters, timing } = epoch;
     const createTwin = (): AnyReplica => create().core;
-    const tools = { self, voters, timing, createTwin, readDisk: () => this.#disk };
-    const tell = () => undefined;
-    const sandbox = () => this.#loadSandbox();
-    const declared = declaredLies(behaviours, { hasLied: true });
-    const observer = { changed: () => (this.declared = declared) };
-    this.#current = await makeLiar(honest, {
-      protocol: await loadEpochProtocol(epoch),
-      behaviours,
-      tools,
-      tell,
-      sandbox,
-      observer,
-    });
+    const protocol = await loadEpochProtocol(epoch);
+    try {
+      this.#current = await makeLiar(honest, {
+        protocol,
+        behaviours,
+        tools: { self, voters, timing, createTwin, readDisk: () => this.#disk },
+        tell: () => (this.hasLied = true),
+        sandbox: () => this.#loadSandbox(),
+        observer: { changed: () => this.#noteLie() },
+      });
+    } catch (error) {
+      const failure = `Its lie cannot begin after step ${this.steps}.`;
+      this.#leaveUnplayed(error instanceof NotAllowed ? notAllowed : failure);
+    }
   }
+}
+
+/** The recorded effects. One that is only a checksum is taken from `candidates`, or else left out. */
+function resolveChecksums(recorded: Step['effects'], candidates: readonly unknown[]): unknown[] {
+  if (recorded.every((effect) => typeof effect !== 'number')) return recorded;
+  const known = new Map(candidates.map((effect) => [checksumOfValue(effect), effect]));
+  return recorded.flatMap((effect) =>
+    typeof effect === 'number' ? (known.get(effect) ?? []) : effect,
+  );
 }
 
 /** Characters of a core's exception that are kept. */
@@ -285,9 +335,3 @@ const first: IncarnationPosition = { start: 0, incarnations: 0 };
 const notAllowed = 'It has code that a person wrote, and that code has not run yet.';
 const withoutValues =
   'Names and values were left out of this file. Without them, a replica computes other digests.';
-
-function versionProblem({ genesis }: IncarnationHeader): string | null {
-  const { title, version } = protocolNamed(genesis.protocol);
-  if (genesis.protocolVersion === version) return null;
-  return `It ran version ${genesis.protocolVersion} of ${title}; this is version ${version}.`;
-}

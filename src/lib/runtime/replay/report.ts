@@ -149,16 +149,22 @@ function differenceReportOf(
     const end = text.length > from + shownMax ? '…' : '';
     return `${from > 0 ? '…' : ''}${text.slice(from, from + shownMax)}${end}`;
   };
-  const isOther = head.code !== code;
   return {
     title: `${titleOf(head)}, step ${step} at ${time} UTC, effect ${index + 1}`,
     event: named(describeEvent(head.genesis.protocol, recorded.event)).slice(0, shownMax),
     recorded: cut(then),
     now: cut(instead),
-    because: isOther
-      ? `It was recorded with another version of the protocols’ code (${head.code || 'unknown'}, here ${code || 'unknown'}), which may act differently.`
-      : '',
+    because: describeCoreChange(head, code),
   };
+}
+
+/** Says that the core has changed since `head` was recorded; empty if it has not. */
+function describeCoreChange({ genesis, code: then }: IncarnationHeader, code: string): string {
+  const { title, version } = protocolNamed(genesis.protocol);
+  if (genesis.protocolVersion !== version)
+    return `It ran version ${genesis.protocolVersion} of ${title}; this is version ${version}.`;
+  if (then === code) return '';
+  return `It was recorded with another version of the protocols’ code (${then || 'unknown'}, here ${code || 'unknown'}), which may act differently.`;
 }
 
 function firstDifferent(a: readonly unknown[], b: readonly unknown[]): number {

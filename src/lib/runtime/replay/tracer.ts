@@ -1,44 +1,79 @@
-/** Plays one recorded incarnation step by step, and traces each step as its host did then. */
+/**
+ * Reads one recorded incarnation step by step, and traces each step as its host did then. All comes from the lines,
+ * except `summary`, which needs a core that reproduces them.
+ */
 import * as v from 'valibot';
-import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';
-import { summarySchema, type ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import { protocolNamed, type AnyOutline } from '#protocols/registry.ts';
-import type { DeviceSettings } from '#runtime/controls/actions.ts';
-import { ExecutedDigests } from '#runtime/host/executed-digests.ts';
 import {
+  configurationSchema,
+  summarySchema,
+  type MessageSummary,
+  type ReplicaSummary,
+} from '#protocols/shared/contract/display/summary.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Effect, Event, Ticks } from '#protocols/shared/contract/replica.ts';
+import { commandSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
+import { protocolNamed, type AnyOutline } from '#protocols/registry.ts';
+import { faultlessDevice } from '#runtime/controls/actions.ts';
+import { ExecutedDigests, type ExecutedDigest } from '#runtime/host/executed-digests.ts';
+import {
+  effectsPerKindMax,
+  toWireTraceEvent,
   wireCauseSchema,
   wireEffectSchema,
-  toWireTraceEvent,
+  type WireTraceEffect,
   type WireTraceEvent,
 } from '#runtime/host/trace-wire.ts';
 import type { TracedCause, TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import type { SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
+import { listOf, type SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
 import { eventFromRecording } from '#runtime/tab/replica/recorder.ts';
 import { StorePublisher } from '#runtime/tab/replica/store-publisher.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { summarizeStoredMessage, type Receipt, type ReceiptIndex } from './recorded-messages.ts';
+import { RecordedStore } from './recorded-store.ts';
 import type { ReplayedIncarnation } from './replayed-incarnation.ts';
 
+/** The lines that have a time at which something happened. */
+type TimedLine = Extract<SavedRunLine, { type: 'step' | 'lies' }>;
 type StepLine = Extract<SavedRunLine, { type: 'step' }>;
+type AnyEffect = Effect<unknown, unknown>;
 
-export interface TracedReplayStep {
-  /** The trace event of the step; `null` if the step is malformed. */
-  readonly event: WireTraceEvent<unknown> | null;
-  /** Whether the step has a `persist`, `apply` or `note` effect. */
-  readonly isNotable: boolean;
-  /** The lies that the replica tells from this step on; `null` if they have not changed. */
-  readonly behaviours: readonly Behaviour[] | null;
-}
+/** The effects that differ from their form in a trace, as far as they are read here. */
+const unconvertedEffectSchema = v.variant('type', [
+  v.object({ type: v.literal('send'), to: listOf(replicaIdSchema, 2 * limits.votersMax) }),
+  v.object({ type: v.literal('setTimer'), timer: v.string(), ticksMax: v.number() }),
+  v.object({ type: v.literal('cancelTimer'), timer: v.string() }),
+  v.object({
+    type: v.literal('take'),
+    command: commandSchema,
+    writer: v.optional(replicaIdSchema),
+  }),
+  v.object({ type: v.literal('persist'), writes: v.array(v.unknown()) }),
+]);
 
-const malformed = { event: null, isNotable: false };
+/** The note that Raft has recorded at each change of its membership, and at a restart after one. */
+const configurationNoteSchema = v.object({
+  note: v.literal('configurationInForce'),
+  ...configurationSchema.entries,
+});
 
 export class ReplayTracer {
-  readonly #incarnation: ReplayedIncarnation;
-  readonly store: StorePublisher;
-  readonly digests: ExecutedDigests;
+  readonly replay: ReplayedIncarnation;
+  readonly store: RecordedStore;
+  readonly storeReports: StorePublisher;
+  /** The next step or change of lies; `null` at the end of the recording. */
+  next: TimedLine | null = null;
+  /** The settings of the device. Their lines have no time, so they count from the next line that has one. */
+  device = faultlessDevice;
+  /** The replica's membership; `null` while it is the epoch's roster. */
+  configuration: ReplicaSummary['configuration'] | null = null;
+  /** How many messages the replica has sent to others. */
+  sent = 0;
   readonly #lines: AsyncIterator<SavedRunLine>;
+  readonly #receipts: ReceiptIndex;
+  readonly #digests: ExecutedDigests;
   readonly #protocol: AnyOutline;
+  /** Today's protocol, for messages that it may be unable to read. */
+  readonly #tolerantProtocol: AnyOutline;
   /** Replayed traces must pass the same schemas as live traces in a room. */
   readonly #causeSchema: v.GenericSchema;
   readonly #effectSchema: v.GenericSchema;
@@ -46,114 +81,111 @@ export class ReplayTracer {
   /** When each running timer was set. */
   readonly #timers = new Map<string, number>();
 
-  /** @param lines the lines of `incarnation` that follow its header */
-  constructor(incarnation: ReplayedIncarnation, lines: AsyncIterator<SavedRunLine>) {
-    this.#incarnation = incarnation;
-    this.store = new StorePublisher(incarnation.service, 0);
+  /** @param lines the lines of `replay` that follow its header. Call {@link readAhead} first */
+  constructor(
+    replay: ReplayedIncarnation,
+    lines: AsyncIterator<SavedRunLine>,
+    receipts: ReceiptIndex,
+  ) {
+    const protocol = protocolNamed(replay.head.genesis.protocol);
+    this.replay = replay;
+    this.store = new RecordedStore(replay.head.base);
+    this.storeReports = new StorePublisher(this.store.service, 0);
     this.#lines = lines;
-    this.#protocol = protocolNamed(incarnation.head.genesis.protocol);
-    this.digests = new ExecutedDigests(this.#protocol, incarnation.service);
-    this.#causeSchema = wireCauseSchema(this.#protocol);
-    this.#effectSchema = wireEffectSchema(this.#protocol);
-    this.#summarySchema = summarySchema(this.#protocol.detail);
+    this.#receipts = receipts;
+    this.#digests = new ExecutedDigests(protocol, replay.service);
+    this.#protocol = protocol;
+    this.#tolerantProtocol = {
+      ...protocol,
+      summarizeMessage: (message) => summarizeStoredMessage(protocol, message),
+    };
+    this.#causeSchema = wireCauseSchema(protocol);
+    this.#effectSchema = wireEffectSchema(protocol);
+    this.#summarySchema = summarySchema(protocol.detail);
   }
 
-  get member(): ReplicaId {
-    return this.#incarnation.head.member;
-  }
-
-  get name(): string {
-    return this.#incarnation.head.name;
-  }
-
-  get incarnation(): number {
-    return this.#incarnation.head.incarnation;
-  }
-
-  get genesis(): Genesis {
-    return this.#incarnation.head.genesis;
-  }
-
-  get device(): DeviceSettings {
-    return this.#incarnation.device;
-  }
-
-  /** Whether the replica's disk lost acknowledged writes before this incarnation. */
-  get hasLostWrites(): boolean {
-    return this.#incarnation.head.hasLostWrites ?? false;
-  }
-
-  get steps(): number {
-    return this.#incarnation.steps;
-  }
-
-  /** The replica's current state; `null` if it cannot be replayed, or has diverged from the recording. */
+  /** The replica's current state; `null` unless today's core has reproduced all steps so far. */
   get summary(): ReplicaSummary | null {
-    const summary = this.#incarnation.difference ? null : this.#incarnation.summary;
+    const { summary } = this.replay;
     return v.is(this.#summarySchema, summary) ? summary : null;
   }
 
-  /** Takes the next step, which happened at `at`. `order`: its number among the steps of all replicas. */
-  async step(at: number, order: number): Promise<TracedReplayStep> {
-    const before = this.#incarnation.declared;
-    for (;;) {
+  /** The digests of what was executed since the last call. Only a core knows the digest of its whole state. */
+  nextDigests(): readonly ExecutedDigest[] {
+    return this.#digests
+      .nextReport()
+      .filter(([of]) => of === 'command' || this.replay.isReproduced);
+  }
+
+  /** Plays the lines without a time, up to the next one that has one. */
+  async readAhead(): Promise<void> {
+    for (this.next = null; !this.next;) {
       const { value: line, done } = await this.#lines.next();
-      if (done) throw new Error('a step is missing');
+      if (done) {
+        this.device = this.replay.device;
+        return;
+      }
       if (line.type === 'run' || line.type === 'life')
         throw new Error('lines are in the wrong order');
-      await this.#incarnation.playLine(line);
-      if (line.type !== 'step') continue;
-      const { declared } = this.#incarnation;
-      return {
-        ...this.#toWire(line, at, order),
-        behaviours: declared === before ? null : declared,
-      };
+      if (line.type === 'step' || line.type === 'lies') this.next = line;
+      else await this.replay.playLine(line);
     }
   }
 
-  #toWire(
-    line: StepLine,
-    at: number,
-    order: number,
-  ): Pick<TracedReplayStep, 'event' | 'isNotable'> {
+  /**
+   * Plays {@link next}, which happened at `at`.
+   * @param order the number of a step among those of all replicas
+   * @returns the trace of the step; `null` for a change of lies, or a malformed step
+   */
+  async play(at: number, order: number): Promise<WireTraceEvent<unknown> | null> {
+    const line = this.next;
+    if (!line) throw new Error('a step is missing');
+    await this.replay.playLine(line);
+    this.device = this.replay.device;
+    const event = line.type === 'step' ? this.#trace(line, at, order) : null;
+    await this.readAhead();
+    return event;
+  }
+
+  #trace(line: StepLine, at: number, order: number): WireTraceEvent<unknown> | null {
+    const { head, steps, isReproduced, service } = this.replay;
     try {
-      const traced = this.#traced(line, at, order);
-      const toWire = toWireTraceEvent(this.#protocol, traced);
-      if (!v.is(this.#causeSchema, toWire.cause)) return malformed;
-      this.store.add(traced);
-      if (!this.#incarnation.difference && !this.#incarnation.problem)
-        this.digests.add(traced.effects);
-      const effects = toWire.effects.filter((effect) => v.is(this.#effectSchema, effect));
-      const isNotable = traced.effects.some(({ type }) =>
-        ['persist', 'apply', 'note'].includes(type),
+      const event = eventFromRecording(line.event);
+      const effects = this.replay.effects.filter(this.#isWellFormed);
+      const drawn = [...(line.ticks ?? [])];
+      const traced: TraceEvent<unknown, unknown> = {
+        replica: head.member,
+        incarnation: head.incarnation,
+        number: steps,
+        at,
+        lamport: order,
+        clock: line.clock ?? [],
+        cause: this.#causeOf(event, line, at),
+        effects: effects.map((effect) => tracedEffectOf(effect, drawn)),
+      };
+      const wire = toWireTraceEvent(isReproduced ? this.#protocol : this.#tolerantProtocol, traced);
+      for (const effect of effects) this.#learn(effect, at);
+      this.store.add(event, effects, isReproduced ? service.store : null);
+      this.storeReports.add(traced);
+      this.#digests.add(traced.effects);
+      if (!v.is(this.#causeSchema, wire.cause)) return null;
+      const isPartial = this.replay.effects.length < line.effects.length;
+      const shown = wire.effects.filter(
+        (effect) => !needsConversion(effect) || v.is(this.#effectSchema, effect),
       );
-      return { event: { ...toWire, effects }, isNotable };
+      return { ...wire, effects: isPartial ? [...shown, ...this.#sendsMissingIn(shown)] : shown };
     } catch {
-      return malformed;
+      return null;
     }
   }
 
-  #traced(line: StepLine, at: number, order: number): TraceEvent<unknown, unknown> {
-    const { head, steps, effects } = this.#incarnation;
-    const cause = this.#cause(line, at);
-    const drawn = [...(line.ticks ?? [])];
-    return {
-      replica: head.member,
-      incarnation: head.incarnation,
-      number: steps,
-      at,
-      lamport: order,
-      clock: line.clock ?? [],
-      cause,
-      effects: (effects as Effect<unknown, unknown>[]).map((effect) => {
-        if (effect.type === 'setTimer') this.#timers.set(effect.timer, at);
-        return traced(effect, drawn);
-      }),
-    };
-  }
+  readonly #isWellFormed = (effect: unknown): effect is AnyEffect =>
+    v.is(
+      needsConversion(effect as AnyEffect) ? unconvertedEffectSchema : this.#effectSchema,
+      effect,
+    );
 
-  #cause({ event: recorded, sentIn }: StepLine, at: number): TracedCause<unknown> {
-    const event = eventFromRecording(recorded);
+  #causeOf(event: Event<unknown>, { sentIn }: StepLine, at: number): TracedCause<unknown> {
     switch (event.type) {
       case 'start':
         return { type: 'start', incarnation: event.incarnation, records: event.durable.size };
@@ -168,10 +200,46 @@ export class ReplayTracer {
         return event;
     }
   }
+
+  #learn(effect: AnyEffect, at: number): void {
+    if (effect.type === 'setTimer') this.#timers.set(effect.timer, at);
+    if (effect.type === 'send')
+      this.sent += effect.to.filter((to) => to !== this.replay.member).length;
+    if (effect.type === 'note' && v.is(configurationNoteSchema, effect.note)) {
+      const { voters, votersOld, learners } = effect.note;
+      this.configuration = { voters, votersOld, learners };
+    }
+  }
+
+  /** A busy replica has recorded only the checksums of its messages. Their receivers have recorded the messages. */
+  #sendsMissingIn(shown: readonly WireTraceEffect<unknown>[]): WireTraceEffect<unknown>[] {
+    const { member, head, steps } = this.replay;
+    const isShown = ({ to, message }: Receipt): boolean =>
+      shown.some(
+        (one) => one.type === 'send' && one.message.name === message.name && one.to.includes(to),
+      );
+    const receivers = new Map<string, { message: MessageSummary; to: Set<ReplicaId> }>();
+    for (const receipt of this.#receipts.of(member, [head.incarnation, steps])) {
+      if (isShown(receipt)) continue;
+      const key = JSON.stringify(receipt.message);
+      const send = receivers.get(key) ?? { message: receipt.message, to: new Set() };
+      receivers.set(key, send);
+      send.to.add(receipt.to);
+    }
+    const sends = [...receivers.values()].slice(0, effectsPerKindMax);
+    this.sent += sends.reduce((sum, { to }) => sum + to.size, 0);
+    return sends.map(({ message, to }) => ({ type: 'send', to: [...to], message }));
+  }
 }
 
+const unconvertedTypes = new Set<string>(
+  unconvertedEffectSchema.options.map(({ entries }) => entries.type.literal),
+);
+const needsConversion = ({ type }: { readonly type: string }): boolean =>
+  unconvertedTypes.has(type);
+
 /** Converts an effect to its form in a trace. Each `setTimer` takes its recorded duration from the front of `drawn`. */
-function traced(effect: Effect<unknown, unknown>, drawn: Ticks[]): TracedEffect<unknown, unknown> {
+function tracedEffectOf(effect: AnyEffect, drawn: Ticks[]): TracedEffect<unknown, unknown> {
   if (effect.type === 'persist') return { type: 'persist', records: effect.writes.length };
   if (effect.type !== 'setTimer') return effect;
   const { type, timer, ticksMax } = effect;

@@ -97,6 +97,16 @@ test('a page shows the run and its broken rule from tapes alone, and cannot carr
   );
 });
 
+test('without running the files, a page shows their messages, and says that their state is not recorded', async () => {
+  const outcome = await replaySavedRun(file, () => undefined);
+  if (!outcome.ok) throw new Error(outcome.error);
+  const last = (await playSavedRun(file, outcome, () => undefined)).moments.at(-1);
+  expect(last?.sent).toBeGreaterThan(0);
+  expect(new Set(last?.picture.seats.map(({ isUnrecorded }) => isUnrecorded))).toEqual(
+    new Set([true]),
+  );
+});
+
 test('[T9] an anonymous run has no source', async () => {
   const head = await new Anonymizer(() => 'Somebody').line(heads[0] as IncarnationHeader);
   expect(head).toMatchObject({ type: 'life' });

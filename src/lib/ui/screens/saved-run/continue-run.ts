@@ -53,7 +53,7 @@ export async function setupFromSavedRun(
     if (incarnation.problem !== null) throw new Error(incarnation.problem);
     if ((incarnation.difference?.step ?? Infinity) <= taken) {
       throw new Error(
-        `With this version, ${incarnation.head.name}’s replica does not reach the recorded state.`,
+        `The core has changed since this run: ${incarnation.head.name}’s replica does not reach the recorded state.`,
       );
     }
   }

@@ -1,0 +1,131 @@
+/** The saved runs of earlier releases show all that they hold, also when the cores have changed. */
+import { expect, test } from 'vitest';
+import type { ProtocolName } from '#protocols/registry.ts';
+import { isForked } from '#runtime/cluster/seat-view.ts';
+import { replaySavedRun } from '#runtime/replay/replay.ts';
+import { wallClockOf } from '#ui/base/kit/text/durations.ts';
+import { headlineOf } from '#ui/cluster/headline/headline.ts';
+import { titleText } from '#ui/cluster/headline/line.ts';
+import { setupFromSavedRun } from '#ui/screens/saved-run/continue-run.ts';
+import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
+import type { RunPlayback } from '#ui/screens/saved-run/playback-builder.ts';
+import { extractSavedRun } from '#ui/screens/saved-run/workshop-file.ts';
+import { present } from '../setup/present.ts';
+import {
+  changeCore,
+  expectedOf,
+  fixturePaths,
+  readFixture,
+  shiftProtocolVersion,
+} from './releases.ts';
+
+interface Expected {
+  readonly format: number;
+  readonly anonymous: boolean;
+  readonly incarnations: readonly {
+    readonly name: string;
+    readonly epoch: number;
+    readonly protocol: ProtocolName;
+    readonly steps: number;
+    readonly lies: readonly string[];
+    readonly end: string | null;
+  }[];
+  readonly atTheEnd: {
+    readonly seats: readonly { name: string; condition: string; role: string; term: number }[];
+  };
+}
+
+async function open(path: string) {
+  const file = await extractSavedRun(new Uint8Array(readFixture(path)), () => Promise.resolve());
+  const replayed = await replaySavedRun(file, () => undefined);
+  if (!replayed.ok) throw new Error(replayed.error);
+  const run = await playSavedRun(file, replayed, () => undefined);
+  const end = wallClockOf(run, present(run.moments.at(-1)).at);
+  return { replayed, run, carryOn: () => setupFromSavedRun(file, replayed, end) };
+}
+
+/** The last picture, in the form of `expected.json`. */
+function endOf({ moments }: RunPlayback) {
+  const { header, seats, store, convictions, isForked: isProved } = present(moments.at(-1)).picture;
+  return {
+    protocol: header.protocol,
+    epoch: header.epoch,
+    seats: seats.map(({ name, condition, summary, isUnrecorded }) =>
+      isUnrecorded
+        ? { name, condition }
+        : { name, condition, role: summary?.role, term: summary?.term },
+    ),
+    store: Object.fromEntries(store.entries.map(({ key, value }) => [key, value])),
+    hasLied: seats.filter(({ hasLied }) => hasLied).map(({ name }) => name),
+    convictions: convictions.map(({ kind, name }) => `${kind}: ${name}`),
+    isForked: isProved || seats.some(isForked),
+  };
+}
+
+/** What needs no core, at any time of the run. */
+function storyOf({ moments, events }: RunPlayback) {
+  const pictures = moments.map(({ picture }) => picture);
+  const flights = pictures.flatMap(({ flights }) => flights);
+  const seats = pictures.flatMap(({ seats }) => seats);
+  return {
+    sent: moments.at(-1)?.sent,
+    messages: new Set(
+      flights.map(({ message, lost }) => `${message.name} ${message.shape} ${lost}`),
+    ),
+    events: events.map(({ text }) => text),
+    liars: new Set(seats.filter(({ liar }) => liar).map(({ name }) => name)),
+    crashed: new Set(seats.filter((one) => one.condition === 'crashed').map(({ name }) => name)),
+    silent: new Set(seats.filter((one) => one.stale && one.heardAgoMs).map(({ name }) => name)),
+  };
+}
+
+const oldRuns = fixturePaths.filter(
+  (path) => /\.run\.gz$|workshop\.html$/.test(path) && expectedOf<Expected>(path).format < 5,
+);
+
+test.each(oldRuns)(
+  '%s shows all that it holds under later versions, and with cores that differ from their first step on',
+  async (path) => {
+    const { anonymous, incarnations, atTheEnd } = expectedOf<Expected>(path);
+    const protocols = new Set(incarnations.map(({ protocol }) => protocol));
+    const namesOf = (some: typeof incarnations) => new Set(some.map(({ name }) => name));
+    const seats = atTheEnd.seats.map(({ name, condition }) => ({ name, condition }));
+    const unrecorded = { store: {}, ...atTheEnd, seats };
+
+    for (const name of protocols) shiftProtocolVersion(name, 1);
+    const today = await open(path);
+    const story = storyOf(today.run);
+    expect(today.replayed.incarnations.map(({ steps }) => steps)).toEqual(
+      incarnations.map(({ steps }) => steps),
+    );
+    expect(story).toMatchObject({
+      liars: namesOf(incarnations.filter(({ lies }) => lies.length > 0)),
+      crashed: namesOf(incarnations.filter(({ end }) => end === 'crashed')),
+      silent: new Set(),
+    });
+    expect(story.messages.size).toBeGreaterThan(2);
+    // Once a core has really changed, its roles and terms are missing here too.
+    if (today.replayed.incarnations.every(({ isReproduced }) => isReproduced)) {
+      expect(endOf(today.run)).toEqual(atTheEnd);
+      expect((await today.carryOn()).scenario.script.world.past?.lives).toHaveLength(seats.length);
+    } else {
+      expect({ ...endOf(today.run), seats }).toEqual(unrecorded);
+    }
+
+    for (const name of protocols) await changeCore(name);
+    const later = await open(path);
+    expect(endOf(later.run)).toEqual(unrecorded);
+    expect(storyOf(later.run)).toEqual(story);
+    const { picture } = present(later.run.moments.at(-1));
+    expect(titleText(headlineOf(picture))).toMatch(/not recorded|convicted/);
+    await expect(later.carryOn()).rejects.toThrow(anonymous ? 'left out' : 'The core has changed');
+  },
+);
+
+test('a message is drawn as lost if its receiver’s recording goes on without it', async () => {
+  const { moments } = (await open('0.6.0/workshop.html')).run;
+  const { seats } = present(moments.at(-1)).picture;
+  const lost = moments.flatMap(({ picture }) => picture.flights).filter(({ lost }) => lost);
+  const receivers = seats.filter(({ id }) => lost.some(({ to }) => to === id));
+  expect(receivers.map(({ name }) => name)).toEqual(['Cleo']);
+});

@@ -139,8 +139,16 @@ export const hasNoNews = ({ stale, summary, condition }: SeatView): boolean =>
   stale || summary === null || condition === 'unknown';
 
 /** Whether this screen knows nothing of the seat yet. This is normal at every start, until the seat is stale. */
-export const isAwaitingFirstReport = ({ summary, condition, stale }: SeatView): boolean =>
-  !stale && summary === null && (condition === 'unknown' || condition === 'starting');
+export const isAwaitingFirstReport = ({
+  summary,
+  condition,
+  stale,
+  isUnrecorded,
+}: SeatView): boolean =>
+  !stale &&
+  !isUnrecorded &&
+  summary === null &&
+  (condition === 'unknown' || condition === 'starting');
 
 /** Whether the seat is a voter. Learners are not, and a leaving replica counts only in the old configuration. */
 export const isVotingSeat = ({ membership }: SeatView): boolean => membership === 'voter';

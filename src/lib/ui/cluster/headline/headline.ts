@@ -46,6 +46,7 @@ import {
   type Situation,
   situationOf,
 } from './situation.ts';
+import { knowsEnough, unrecordedLine } from './unrecorded-line.ts';
 import { whys } from './whys.ts';
 import { hasTooManyLiars } from '#runtime/cluster/verdicts.ts';
 
@@ -72,6 +73,7 @@ const lines: readonly ((situation: Situation) => HeadlineLine | null)[] = [
     newlyConvicted(situation).length > 0 && !situation.picture.isForked
       ? convictionLine(situation)
       : null,
+  (situation) => (knowsEnough(situation) ? null : unrecordedLine(situation)),
   partitionLine,
   noQuorumLine,
   failingFileLine,
@@ -84,6 +86,7 @@ const lines: readonly ((situation: Situation) => HeadlineLine | null)[] = [
   newLeaderLine,
   declaredLieLine,
   linksLine,
+  unrecordedLine,
   absenceLine,
   leftAloneLine,
   deviceLine,

@@ -22,6 +22,7 @@ export type HeadlineTopic =
   | 'behind'
   | 'device'
   | 'starting'
+  | 'unrecorded'
   | 'calm';
 
 /** The button beside a headline. `proof` opens the evidence; `pbft` restarts the room under PBFT. */

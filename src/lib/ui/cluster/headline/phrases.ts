@@ -86,6 +86,7 @@ export const absencePredicates: Readonly<Record<Absence | 'cut off', Predicate>>
   starting: ['is starting', 'are starting'],
   silent: ['is not reachable', 'are not reachable'],
   awaited: ['has sent no news yet', 'have sent no news yet'],
+  unrecorded: ['was not recorded', 'were not recorded'],
   'cut off': ['is cut off', 'are cut off'],
 };
 

@@ -14,7 +14,9 @@ export type Absence =
   | 'recovering'
   | 'starting'
   | 'silent'
-  | 'awaited';
+  | 'awaited'
+  /** A saved run has no recording of the replica at this time. */
+  | 'unrecorded';
 
 export interface Reach {
   readonly voters: readonly SeatView[];
@@ -30,7 +32,7 @@ export interface Reach {
 
 /** Whether a replica may be voting now or soon: it is not absent, it is starting, or it only sends us no reports. */
 export const mayTakePart = (absence: Absence | undefined): boolean =>
-  absence === undefined || ['starting', 'silent', 'awaited'].includes(absence);
+  absence === undefined || ['starting', 'silent', 'awaited', 'unrecorded'].includes(absence);
 
 /** Whether the replica may be voting, as far as this screen knows. */
 export const mayVote = (seat: SeatView): boolean =>
@@ -72,6 +74,7 @@ function absenceOf(seat: SeatView, isHidden = false): Absence | null {
   const { condition, stale, summary } = seat;
   if (condition === 'wiped' || condition === 'removed') return condition;
   if (isHidden || stale) return 'silent';
+  if (seat.isUnrecorded && condition === 'unknown') return 'unrecorded';
   if (isAwaitingFirstReport(seat) || condition === 'unknown') return 'awaited';
   if (condition === 'halted') return 'stopped';
   if (condition !== 'running' && condition !== 'frozen') return condition;

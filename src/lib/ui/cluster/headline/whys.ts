@@ -22,6 +22,10 @@ export const whys = {
     lesson: 'whom-do-you-believe',
     text: 'This protocol assumes that every message arrives in time. A replica that is away counts as a liar, and with too many of them, honest replicas can decide differently.',
   },
+  unrecorded: {
+    lesson: 'dead-or-slow',
+    text: 'An older saved run has the messages of its replicas, but not their roles and logs. Synod computes those by running the replicas again. That needs their recordings, and code that still acts as it did then.',
+  },
   silence: {
     lesson: 'dead-or-slow',
     text: 'A screen knows only what reaches it. A replica that sends no news may have crashed, may be slow, or may work well behind a cut link. Nobody can tell these apart.',

@@ -27,6 +27,8 @@ export const liarLabels = { declared: 'lying', convicted: 'convicted' } as const
 
 /** The status label of a replica: its problem if it has one, or else its role. */
 export function seatStatusText(seat: SeatView, { roles }: Terms): string {
+  const isUp = seat.condition === 'running' || seat.condition === 'unknown';
+  if (seat.isUnrecorded && isUp && !seat.stale) return 'not recorded';
   // A replica starts quickly, so a stale report of `starting` is out of date.
   const isStartOld = seat.condition === 'starting' && seat.stale;
   if (seat.condition !== 'running' && seat.condition !== 'frozen' && !isStartOld) {

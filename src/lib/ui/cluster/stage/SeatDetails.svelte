@@ -37,6 +37,7 @@
       .filter((fault) => fault.words !== ''),
   );
   const heard = $derived.by(() => {
+    if (seat.isUnrecorded) return `Its role, ${terms.era} and log were not recorded.`;
     if (seat.mine) return 'This is your own replica.';
     if (seat.slow) return describeSlowness(seat.slow);
     if (seat.heardAgoMs === null) return 'There is no news of it yet.';

@@ -20,12 +20,13 @@
   const { seats, store, removed } = $derived(picture);
   const room = getRoomProtocol();
   const { terms, closeUp, instances, isUnordered } = $derived(room.screen);
+  const summary = $derived.by(() => {
+    if (seats.every(({ isUnrecorded }) => isUnrecorded)) return 'This was not recorded.';
+    return instances || isUnordered ? '' : committedSentence(seats, terms);
+  });
 </script>
 
-<InspectorSection
-  title={terms.logs}
-  summary={instances || isUnordered ? '' : committedSentence(seats, terms)}
->
+<InspectorSection title={terms.logs} {summary}>
   <ForkNote {seats} />
   {#if closeUp}<ProtocolDetail load={closeUp} of={picture} />{/if}
   <DecisionTable {seats} {removed} />

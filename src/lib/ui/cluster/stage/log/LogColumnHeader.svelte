@@ -32,6 +32,8 @@
     </span>
   {:else if isOut}
     <b class="note tone-unknown"><Text value={replicaConditionLabels[condition]} /></b>
+  {:else if seat.isUnrecorded}
+    <span class="note">not recorded</span>
   {:else if stale}
     <span class="note"><Text value={slow ? 'slow' : 'no news'} /></span>
   {:else if summary && summary.lastIndex < first - 1}

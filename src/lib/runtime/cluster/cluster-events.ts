@@ -21,6 +21,10 @@ import type { ObservedReplica, SeatTab } from './seat-tracker.ts';
 /** A trace batch. In a saved run, `summary` is `null` where the replica's state was not recorded. */
 export type StepBatch = Omit<TraceBatch<unknown>, 'summary'> & {
   readonly summary: ReplicaSummary | null;
+  /** Set by a migration while the recording goes on. The replica is then idle until its next batch, and not silent. */
+  readonly isOngoing?: boolean;
+  /** The messages that never arrived, which only a migration knows: the number of their step, and their receiver. */
+  readonly lost?: readonly (readonly [step: number, to: ReplicaId])[];
 };
 
 /** What a seat reports of itself. It may be false (T4). */

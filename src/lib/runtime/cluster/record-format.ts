@@ -32,13 +32,17 @@ import { storeEntriesPublishedMax } from '#runtime/tab/replica/store-publisher.t
 import type { ClusterEvent } from './cluster-events.ts';
 
 /** Evidence as a file states it. A reader must verify it. */
-export type ClaimedEvidence =
+export type ClaimedEvidence = {
+  /** The member whose recording has it, in a migrated file. */
+  readonly from?: MemberId;
+} & (
   | {
       readonly type: 'convicted';
       readonly evidence: unknown;
       readonly holders: readonly MemberId[];
     }
-  | { readonly type: 'forked'; readonly fork: v.InferOutput<typeof claimedForkSchema> };
+  | { readonly type: 'forked'; readonly fork: v.InferOutput<typeof claimedForkSchema> }
+);
 
 export interface RecordedEvent<
   Event = Exclude<ClusterEvent, { type: ClaimedEvidence['type'] }> | ClaimedEvidence,

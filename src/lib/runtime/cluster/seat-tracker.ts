@@ -63,6 +63,8 @@ export interface SeatState extends ObservedReplica {
   readonly isObserved: boolean;
   /** Whether `summary` is from after the last restart. If it is `null` all the same, it was not recorded. */
   readonly isSummaryCurrent: boolean;
+  /** See {@link StepBatch}. */
+  readonly isOngoing: boolean;
   /** The latest lag report of the seat's tab. */
   readonly lag: TabLagReport | null;
   /** The number of messages queued for this replica while the room is frozen. */
@@ -88,6 +90,7 @@ const unreported: Omit<SeatState, 'declaration' | 'tab'> = {
   unstored: null,
   isObserved: false,
   isSummaryCurrent: false,
+  isOngoing: false,
   lag: null,
   waiting: 0,
   heardAt: null,
@@ -131,10 +134,10 @@ export class SeatTracker {
     if (batch.incarnation < this.#incarnation) return false;
     if (batch.incarnation > this.#incarnation) this.#begin(batch.incarnation);
     const { summary } = batch;
-    const { condition, isSummaryCurrent, reportedAt } = this.state;
+    const { condition, isSummaryCurrent, isOngoing, reportedAt } = this.state;
     let { timer, gaps, silence } = this.state;
     // Compare arrival times, not send times: the first batch after a partition may have been queued during it.
-    if (summary && isSummaryCurrent && now - this.#arrivedAt > seatStaleMs) {
+    if (summary && isSummaryCurrent && !isOngoing && now - this.#arrivedAt > seatStaleMs) {
       silence = { from: reportedAt, to: now, summary };
     }
     this.#arrivedAt = now;
@@ -152,6 +155,7 @@ export class SeatTracker {
       condition: condition === 'unknown' ? 'running' : condition,
       summary,
       isSummaryCurrent: true,
+      isOngoing: batch.isOngoing ?? false,
       timer: summary?.role === 'leader' ? null : timer,
       heardAt: now,
       reportedAt: batch.at,

@@ -28,7 +28,7 @@ export function seatViewsOf(
   return ids.map((id, index) => {
     const seat = seatIn(cluster, id);
     const { summary, declaration, tab, lag, heardAt } = seat;
-    const isFirstHand = seat.isObserved || id === cluster.self;
+    const isFirstHand = seat.isObserved || seat.isOngoing || id === cluster.self;
     const heardAgoMs = isFirstHand ? 0 : heardAt === null ? null : now - heardAt;
     const isSilent = heardAgoMs === null || heardAgoMs > seatStaleMs;
     const condition = conditionOf(cluster, id);

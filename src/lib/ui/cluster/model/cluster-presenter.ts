@@ -174,7 +174,8 @@ export class ClusterPresenter {
   /** Shows the buffered updates that have waited long enough at `until`, and returns their steps. */
   advance(until = this.#options.eventLog.now()): readonly TracedStep[] {
     const patienceMs = causalWaitMsOf(this.state.membership.voters.length);
-    this.#order.patienceMs = patienceMs;
+    // Without an observer the updates come from a file, which has all causes, also in a large room.
+    this.#order.patienceMs = this.state.self === null ? causalWaitMsOf(0) : patienceMs;
     const cut = this.#order.next(until);
     this.addCut(cut);
     this.#options.commands.settle(this.logger.committed, until, patienceMs);

@@ -77,8 +77,8 @@ export class InFlightMessages {
     const { now, flightMs, lost } = options;
     let room = flightsPerBatchMax;
     const durationMs = Math.max(flightMs, flightVisibleMsMin);
-    const showLight = flightMs > 0 || areHeartbeatsShown(now);
-    for (const { at, effects } of batch.events) {
+    const showLight = flightMs > 0 || areHeartbeatsShown(now) || !!batch.lost?.length;
+    for (const { number, at, effects } of batch.events) {
       for (const effect of effects) {
         if (effect.type !== 'send' || !(showLight || effect.message.heavy)) continue;
         for (const to of effect.to) {
@@ -94,7 +94,7 @@ export class InFlightMessages {
             // time.
             startedAt: flightMs > 0 ? at : now,
             durationMs,
-            lost: lost(to),
+            lost: lost(to) || !!batch.lost?.some(([step, id]) => step === number && id === to),
           });
         }
       }

@@ -22,7 +22,7 @@ export async function playSavedRun(
   const builder = new PlaybackBuilder({ ...header, names: [...header.names, ...names] });
   const progress = (share: number) => done(share, () => builder.run());
   const events = old ? recordOfRecordings(file, old, progress) : readRecord(file, progress);
-  for await (const event of events) await builder.add(event);
+  for await (const event of events) builder.add(event);
   builder.end();
   const played = builder.run();
   if (played.moments.length === 0) throw new Error('The file has no step that can be shown.');

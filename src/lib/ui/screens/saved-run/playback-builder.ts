@@ -67,17 +67,17 @@ export class PlaybackBuilder {
   }
 
   /** @throws OverBudgetError */
-  async add({ at, event }: RecordedEvent): Promise<void> {
+  add({ at, event }: RecordedEvent): void {
     this.#passUntil(at);
     if (event.type === 'epoch') {
       for (const { id, name } of event.genesis.roster)
         if (!this.#names.has(id)) this.#names.set(id, name);
       this.#presenter = ClusterPresenter.after(this.#presenter, event, this.#options);
       this.#epochs.set(event.genesis.epoch, this.#presenter);
-      this.#evidence = new PlaybackEvidence(event.genesis);
+      this.#evidence = new PlaybackEvidence(event.genesis, this.#options.name);
     }
     if (event.type !== 'convicted' && event.type !== 'forked') return this.#show(event);
-    for (const proved of (await this.#evidence?.verify(event)) ?? []) this.#show(proved);
+    for (const proved of this.#evidence?.verify(event) ?? []) this.#show(proved);
   }
 
   end(): void {

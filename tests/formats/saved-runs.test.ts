@@ -122,6 +122,22 @@ test.each(oldRuns)(
   },
 );
 
+test.each(fixturePaths.filter((path) => /^record-.*\.run\.gz$/.test(path)))(
+  '%s shows the same pictures without a core, also under a later version',
+  async (path) => {
+    const { atTheEnd, hadPartition } = expectedOf(path);
+    const play = () => playSavedRun(new Uint8Array(readFixture(path)), null, () => undefined);
+    const today = await play();
+    expect(endOf(today)).toEqual(atTheEnd);
+    expect(today.moments.some(({ picture }) => picture.header.partition)).toBe(hadPartition);
+    expect(today.events.map(({ text }) => text).join()).not.toContain('cannot');
+
+    shiftProtocolVersion(atTheEnd.protocol, 1);
+    await changeCore(atTheEnd.protocol);
+    expect(JSON.stringify((await play()).moments)).toBe(JSON.stringify(today.moments));
+  },
+);
+
 test('a message is drawn as lost if its receiver’s recording goes on without it', async () => {
   const { moments } = (await open('0.6.0/workshop.html')).run;
   const { seats } = present(moments.at(-1)).picture;

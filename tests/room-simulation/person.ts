@@ -78,7 +78,7 @@ export class Person {
 
   /** This person's session, then those of the bots in the tab. */
   get sessions(): readonly RoomSession[] {
-    return this.tab.app?.screens.all.map(({ session }) => session as RoomSession) ?? [];
+    return this.tab.app?.screens.members.map(({ session }) => session as RoomSession) ?? [];
   }
 
   /** `null` unless this tab knows that its room is split. */

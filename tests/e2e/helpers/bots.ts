@@ -48,9 +48,9 @@ export function performActionAtSeat(
   return page.evaluate(
     ([index, act]) => {
       const id = synod.screen?.view?.seats[index]?.id;
-      const screen = synod.screens.all.find(({ session }) => session.id === id);
-      if (!screen) throw new Error(`no member of this tab has seat ${index}`);
-      screen.session.controls.perform(act);
+      const member = synod.screens.members.find(({ session }) => session.id === id);
+      if (!member) throw new Error(`no member of this tab has seat ${index}`);
+      member.session.controls.perform(act);
     },
     [place, action] as const,
   );
@@ -64,8 +64,8 @@ export const putAtSeat = (page: Page, place: number, key: string, value: string)
 export const writeAsBackgroundMember = (page: Page, key: string, value: string): Promise<void> =>
   page.evaluate(
     (pair) => {
-      const { all, current } = globalThis.synod.screens;
-      const session = all.find((screen) => screen !== current)?.session;
+      const { members, chosen } = globalThis.synod.screens;
+      const session = members.find((_, index) => index !== chosen)?.session;
       if (!session?.run) throw new Error('this tab has no other member that runs');
       const id = session.run.submit({ op: 'put', ...pair });
       return new Promise<void>((resolve) => {

@@ -71,7 +71,7 @@ async function forgeAnswer(page: Page, trueRun: string): Promise<void> {
   const answer = gzipSync(`${lines[place]}\n${lines[place + 1]}\n${hanging}${toJsonLine(other)}`);
   await page.evaluate(
     ({ id, all }) => {
-      const bot = globalThis.synod.screens.all.find(({ session }) => session.id === id);
+      const bot = globalThis.synod.screens.members.find(({ session }) => session.id === id);
       const part = { first: 0, total: all.length, bytes: Uint8Array.from(all) };
       if (bot) bot.session.recordings.incarnations.read = () => Promise.resolve(part);
     },

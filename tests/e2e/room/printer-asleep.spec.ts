@@ -42,7 +42,7 @@ test(
     const wake = await stopBrowser(browser);
     try {
       await wall.evaluate(() =>
-        globalThis.synod.screens.all[1]?.activities.printer.instance?.printClient?.perform({
+        globalThis.synod.screens.members[1]?.activities.printer.instance?.printClient?.perform({
           type: 'print',
         }),
       );

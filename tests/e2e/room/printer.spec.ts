@@ -15,7 +15,7 @@ const addBots = (page: Page) =>
 /** A bot sends the first line of a page with `token`. */
 const sendLine = (page: Page, token: number): Promise<void> =>
   page.evaluate((ticket) => {
-    const printer = globalThis.synod.screens.all[1]?.activities.printer;
+    const printer = globalThis.synod.screens.members[1]?.activities.printer;
     if (!printer?.config) throw new Error('this tab has no bot with a printer');
     const request = { epoch: 1, believes: true, lines: [{ serial: 1, number: 1, token: ticket }] };
     const message = { type: 'printRequest', printer: printer.config.id, request };
@@ -63,7 +63,7 @@ test('a wall shows the printer', async ({ page: wall }) => {
   await pressInSlideMenu(wall, 'Printer');
   await expect(wall.getByRole('region', { name: 'Who is here' })).toContainText('3 of 3');
   await wall.evaluate(() =>
-    globalThis.synod.screens.all[1]?.activities.printer.instance?.printClient?.perform({
+    globalThis.synod.screens.members[1]?.activities.printer.instance?.printClient?.perform({
       type: 'print',
     }),
   );

@@ -94,7 +94,7 @@ test('a translated page says what an English one says', { tag: '@tabs' }, async 
 /** Crashes the replica of the person or of a bot, and stays on the person's screen. */
 const crash = (page: Page, name: string): Promise<void> =>
   page.evaluate((owner) => {
-    for (const { session } of globalThis.synod.screens.all) {
+    for (const { session } of globalThis.synod.screens.members) {
       if (session.members.get(session.id)?.name === owner)
         session.controls.perform({ type: 'crash' });
     }

@@ -68,7 +68,7 @@ export class SimulatedTab implements PageHost {
 
   /** The screen of the tab's person; `null` outside a room, and in the hall. */
   get screen(): RoomScreen | null {
-    return this.app?.screens.all[0] ?? null;
+    return this.app?.screens.own ?? null;
   }
 
   /** What that screen has drawn last. */

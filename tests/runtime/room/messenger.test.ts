@@ -38,6 +38,7 @@ class Tab {
   readonly guard: MessageGuard;
   readonly messenger: RoomMessenger;
   messages = 0;
+  hasScreen = true;
 
   constructor(
     readonly network: Network,
@@ -55,6 +56,7 @@ class Tab {
       isAcceptableKey: checkKey,
       incarnation: 1,
       knows: (member) => network.tabs.has(member),
+      hasScreen: (member) => network.tabs.get(member)?.hasScreen ?? true,
       guard: this.guard,
       receive: (from, message) => this.received.push(`${from} ${textOfSection(message)}`),
     });
@@ -290,6 +292,18 @@ describe('messages along the tree', () => {
     await flushPendingTasks();
     expect(other.received).toEqual([`${ana.id} I lead`]);
     expect(ben.received).toEqual([`${other.id} hello`]);
+  });
+
+  test('a bot without a screen gets relayed messages, but no relayed trace', async () => {
+    const [ana, watcher, bot] = tabs;
+    for (const { messenger } of tabs) messenger.clusterMembers = new Set([ana.id]);
+    network.chain(ana, watcher, bot);
+    bot.hasScreen = false;
+    ana.messenger.sendToScreens(textSection('steps', 'I lead'));
+    ana.messenger.broadcast(textSection('member', 'hello'));
+    await waitUntil('both have passed', () => watcher.received.length === 2);
+    await flushPendingTasks();
+    expect(bot.received).toEqual([`${ana.id} hello`]);
   });
 
   test('hidden screens get traces in a small room, but not in a large one', () => {

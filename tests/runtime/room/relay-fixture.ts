@@ -56,6 +56,7 @@ export class RelayTestMember extends TestMember {
       },
       now: () => ({ ...room, present: [...room.present.keys()] }),
       knows: (id) => !room.tabs.has(id),
+      hasScreen: () => true,
       guard: this.guard,
       receive: (from, message) => this.inbox.push(`${from} ${textOfSection(message)}`),
     });

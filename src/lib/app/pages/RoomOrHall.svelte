@@ -26,7 +26,7 @@
   );
   /** Whether a demo is still starting. A demo skips the lobby and starts its cluster automatically. */
   const isStarting = $derived.by(() => {
-    const [person] = app.screens.all;
+    const person = app.screens.own;
     const phase = person?.view?.header.phase ?? 'joining';
     const skipsLobby = person?.session.code === app.tabs.skipsLobbyOf;
     return skipsLobby && (phase === 'joining' || phase === 'lobby');
@@ -47,7 +47,7 @@
   const wakeMethod = $derived.by(() => {
     if (!mustStayAwake) return 'none';
     // The tabs of a demo share one device, so the founder's video is enough, until a lesson may make another the wall.
-    const [person] = app.screens.all;
+    const person = app.screens.own;
     if (!person?.view?.header.isDemo || person.lessonsLoader.isOn) return 'lock or video';
     return person.session.id === person.session.founder ? 'lock or video' : 'lock';
   });

@@ -8,11 +8,11 @@
   const { screens }: { readonly screens: TabScreens } = $props();
 </script>
 
-{#if screens.all.length > 1}
+{#if screens.members.length > 1}
   <InspectorSection title="Screens in this tab" summary="Each bot has its own.">
     <SegmentedControl
       label="Whose screen"
-      options={screens.all.map(
+      options={screens.members.map(
         ({ session }) => screens.current?.filterText(memberNameTag(session.id)) ?? '',
       )}
       chosen={screens.chosen}

@@ -147,7 +147,9 @@
     saveTranscript: () => void saveTranscript(screen.session),
     findStep: createStepFinder(screen.session),
     giveSample: (seats) => screen.session.files.giveSample(seats),
-    saveRun: (options) => saveRun(screen, options),
+    // A bot's screen has not seen the run from its start, so the record is the person's.
+    saveRun: (options) =>
+      saveRun({ session: screen.session, cluster: (screens.own ?? screen).cluster }, options),
     leave: () => onLeave(),
   });
 

@@ -13,7 +13,7 @@ const uis = {
   printer: printerUi,
 };
 
-/** The activities without their UIs, for the sessions. `RoomScreen` itself builds the UI of lessons and banks. */
+/** The activities without their UIs, for the sessions. `RoomMember` itself builds the UI of lessons and banks. */
 export const activities: readonly Activity[] = [
   lessonsActivity,
   banksActivity,

@@ -19,7 +19,7 @@ export function groupLeaderNoteOf(screens: TabScreens): GroupLeaderNote | null {
   if (view.seats.some(({ liar }) => liar)) return null;
   const leader = view.seats.find((seat) => isLeading(seat) && !seat.stale);
   if (!leader || leader.mine) return null;
-  const index = screens.all.findIndex(({ session }) => session.id === leader.id);
+  const index = screens.members.findIndex(({ session }) => session.id === leader.id);
   const onPress = () => screens.choose(index);
   if (index === 0)
     return {

@@ -5,4 +5,4 @@
 export { GroupEntry, roomEntryOf } from '#runtime/groups/group-entry.ts';
 export { groupChannelOverLink } from '#runtime/groups/link-channel.ts';
 export { activities } from './activities.ts';
-export { RoomScreen } from './room-screen.svelte.ts';
+export { RoomMember } from './room-member.svelte.ts';

@@ -23,7 +23,7 @@ export function openInTabButtonOf(
   view: RoomView,
   seat: SeatView,
 ): OpenInTabButton | null {
-  const [person] = app.screens.all;
+  const person = app.screens.own;
   if (!person?.session.isFacilitator || seat.bot === '' || seat.membership !== 'voter') return null;
   // A lesson chooses its own seats, and a locked room or a group lets no new tab in.
   const isClosed = person.lessonsLoader.isOn || view.header.locked || view.header.group !== null;

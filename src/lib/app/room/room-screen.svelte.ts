@@ -8,13 +8,12 @@ import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import { replicaPanelViewInRoom } from '#ui/panels/controls/replica-buttons.ts';
 import { dockedReplicaOf, type ReplicaCard } from '#ui/panels/controls/docked-replica.ts';
-import { ReplicaReach } from '#app/tabs/replica-reach.ts';
+import type { ReplicaReach } from '#app/tabs/replica-reach.ts';
 import { epochLossOf } from '#runtime/room/config/concurrent-epochs.ts';
 import { hasGenesis } from '#runtime/room/config/next-epoch.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { RoomConfigUpdate } from '#runtime/room/config/config-store.ts';
 import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
-import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import { botSeatsOf } from '#ui/panels/bots/bot-seats.ts';
 import { publishClusterToHall } from '#ui/screens/room/hall-publisher.ts';
@@ -24,20 +23,18 @@ import { rollCallViewOf } from '#ui/panels/people/roll-call-view.ts';
 import { withServerLoss } from '#ui/cluster/status/server-loss.ts';
 import { facilitationOf } from '#ui/cluster/status/facilitation.ts';
 import { pendingStepsInRoom } from '#ui/panels/controls/by-hand/room-steps.ts';
-import { LessonsLoader } from '#features/workshop/in-room/lessons-loader.svelte.ts';
+import type { LessonsLoader } from '#features/workshop/in-room/lessons-loader.svelte.ts';
 import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 import { RoomMeasurements } from '#ui/cluster/measure/room-measurements.ts';
-import {
-  type FacilitatorActions,
-  facilitatorActionsOf,
-} from '#ui/panels/facilitator/facilitator-actions.ts';
+import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
 import { seatsNewcomers } from '#ui/panels/facilitator/demo-seats.ts';
 import { peopleViewOf } from '#ui/panels/people/people-view.ts';
 import type { ActivityController } from '#ui/screens/room/activity-controller.svelte.ts';
 import { withOwnWait } from '#ui/screens/room/guests/guest-view.ts';
 import { Seater } from '#app/tabs/seater.ts';
-import { openActivityControllers, type ActivityControllers } from './activities.ts';
-import { SeatChoice } from './seat-choice.svelte.ts';
+import type { ActivityControllers } from './activities.ts';
+import type { RoomMember } from './room-member.svelte.ts';
+import type { SeatChoice } from './seat-choice.svelte.ts';
 import { TabStatusTracker, type TabStatus } from './tab-status.ts';
 import { leaderActionsInRoom } from '#ui/panels/controls/leader-actions.ts';
 import { seatPlanOf } from '#ui/panels/epoch/epoch-choice.ts';
@@ -54,7 +51,6 @@ import { SlowWrite } from '#ui/screens/room/slow-write.ts';
 import { SuggestionTracker } from '#ui/screens/room/suggestions/suggestion-tracker.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
-import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import {
   createTextFilter,
@@ -71,14 +67,6 @@ import { lossTexts } from '#ui/cluster/model/events/order-texts.ts';
 /** An idle screen takes a snapshot only this often, in ms, to save battery. */
 const idleMs = 2_000;
 
-/** What a screen knows of its tab. */
-interface ScreenTab {
-  /** Whether the tab's main room is a demo of this browser. */
-  readonly isDemo: () => boolean;
-  /** The screens of the tab's person and bots. */
-  readonly screens: () => readonly RoomScreen[];
-}
-
 export class RoomScreen {
   /** The view model that components draw. It is replaced as a whole at each update. */
   view = $state.raw<RoomView | null>(null);
@@ -87,7 +75,6 @@ export class RoomScreen {
    * filter any other data.
    */
   filterText = $state.raw<UntrustedTextFilter>((data) => data);
-  readonly seatChoice: SeatChoice;
   /** The title and icon of the browser tab. Unlike `view`, they are also updated while the tab is hidden. */
   tabStatus = $state.raw<TabStatus>({ title: '', icon: null });
   /** Every member by name, with or without a seat. */
@@ -99,17 +86,16 @@ export class RoomScreen {
   readonly #tagging: UntrustedTextTagger;
   readonly timeTravel: TimeTravel;
   readonly session: ScreenSession;
-  /** The facilitator's buttons. */
+  readonly seater: Seater;
+  readonly redraw: RedrawScheduler;
+  /** These belong to the member, and go on when the screen closes. */
+  readonly seatChoice: SeatChoice;
   readonly facilitatorActions: FacilitatorActions;
   readonly reach: ReplicaReach;
-  readonly seater: Seater;
   readonly lessonsLoader: LessonsLoader;
   readonly activities: ActivityControllers;
   readonly #handle: JoinedRoom;
-  /** The hash part of the invitation URL, including the `#`. */
-  readonly #inviteHash: string;
-  readonly #isDemo: () => boolean;
-  #siteUrl = '';
+  readonly #member: RoomMember;
   readonly #platform: MemberPlatform;
   readonly #slowWrite: SlowWrite;
   readonly #suggestions: SuggestionTracker;
@@ -117,74 +103,51 @@ export class RoomScreen {
   readonly cluster: LiveCluster;
   readonly #measurements = new RoomMeasurements();
   readonly #stop: (() => void)[] = [];
-  #signaling: SignalingView = { state: 'none', text: '' };
   #problem = '';
   /** The last epoch whose loss this screen has reported. */
   #lostEpoch: Genesis | null = null;
-  #storage = '';
   #isInspecting = false;
-  readonly #redraw: RedrawScheduler;
 
-  constructor(handle: JoinedRoom, inviteHash: string, { isDemo, screens }: ScreenTab) {
+  constructor(member: RoomMember) {
+    const { handle } = member;
+    this.#member = member;
     this.#handle = handle;
-    this.#isDemo = () => isDemo() && !handle.group;
     this.session = handle.session;
     this.#platform = handle.session.platform;
-    this.#inviteHash = inviteHash;
-    this.seatChoice = new SeatChoice(handle);
+    this.seatChoice = member.seatChoice;
+    this.facilitatorActions = member.facilitatorActions;
+    this.reach = member.reach;
+    this.activities = member.activities;
+    this.lessonsLoader = member.lessonsLoader;
     this.cluster = new LiveCluster(handle, {
       onSteps: (steps) => this.#slowWrite.addSteps(steps),
-      onLoaded: () => this.#redraw.soon(),
+      onLoaded: () => this.redraw.soon(),
     });
     this.timeTravel = new TimeTravel({
       run: () => this.cluster.history.filteredBy(this.filterText),
       broadcast: (order) => this.session.broadcast(order),
       pageClock: this.#platform.clock,
     });
-    this.#slowWrite = new SlowWrite(this.session.id, this.#platform.clock, () =>
-      this.#redraw.now(),
-    );
+    this.#slowWrite = new SlowWrite(this.session.id, this.#platform.clock, () => this.redraw.now());
     this.#suggestions = new SuggestionTracker(this.session);
     const { moderation } = this.session;
     this.#filter = createTextFilter(moderation);
     this.#tagging = new UntrustedTextTagger(moderation);
     moderation.writers.load(this.#platform.tabStorage, this.#writersKey);
-    this.facilitatorActions = facilitatorActionsOf(handle, (problem) => this.setProblem(problem));
     this.seater = new Seater(this.session, this.facilitatorActions);
-    this.#stop.push(
-      this.session.listen((event) =>
-        this.#onSessionEvent(this.#tagging.event(event, this.session)),
-      ),
-    );
+    this.#stop.push(this.session.listen((event) => this.#onSessionEvent(event)));
     const tab = new TabStatusTracker(handle, (status) => (this.tabStatus = status));
     this.#stop.push(() => tab.close());
-    this.#stop.push(handle.door.onChange(() => this.#redraw.soon()));
-    this.#stop.push(handle.hall.listen(({ type }) => type === 'changed' && this.#redraw.soon()));
-    this.#stop.push(handle.rollCall.listen(() => this.#redraw.soon()));
-    this.#redraw = new RedrawScheduler(
+    this.#stop.push(handle.door.onChange(() => this.redraw.soon()));
+    this.#stop.push(handle.hall.listen(({ type }) => type === 'changed' && this.redraw.soon()));
+    this.#stop.push(handle.rollCall.listen(() => this.redraw.soon()));
+    this.redraw = new RedrawScheduler(
       this.#platform,
       () => this.#publish(),
       () => !this.#isIdle(this.#stage().picture),
       idleMs,
     );
-    this.reach = new ReplicaReach({
-      session: this.session,
-      isDemo: this.#isDemo,
-      inTab: () => screens().map(({ reach }) => reach),
-      ownCard: () => this.#card(),
-      redraw: this.#redraw,
-    });
-    this.activities = openActivityControllers(handle);
-    this.lessonsLoader = new LessonsLoader(this.session, {
-      isGroup: handle.group !== null,
-      isDemo: this.#isDemo,
-      importCode: async () => {
-        const { openLessons } = await import('./open-lessons.ts');
-        return () => openLessons(handle, this);
-      },
-    });
-    if (this.session.run) this.#begin(this.session.run);
-    this.session.reporter.forget();
+    this.#catchUp();
     this.#stop.push(
       publishClusterToHall(handle, () => ({
         ...this.#filter()(this.#stage().picture),
@@ -192,19 +155,16 @@ export class RoomScreen {
         people: this.peopleDirectory,
       })),
     );
-    this.#redraw.soon();
+    this.redraw.soon();
   }
 
   close(): void {
     for (const stop of this.#stop) stop();
-    this.#redraw.close();
+    this.redraw.close();
     this.cluster.record.close();
-    this.reach.close();
     this.seater.close();
     this.#slowWrite.end();
     this.timeTravel.close();
-    this.lessonsLoader.close();
-    for (const controller of this.activities.all) controller.close();
   }
 
   /** This member's lessons; `null` until it needs them and their code has loaded. */
@@ -218,57 +178,41 @@ export class RoomScreen {
   }
 
   show(isShown: boolean): void {
-    this.#redraw.show(isShown);
+    this.redraw.show(isShown);
   }
 
   /** Whether the inspector is open. */
   setInspecting(isInspecting: boolean): void {
     this.#isInspecting = isInspecting;
-    this.#redraw.soon();
+    this.redraw.soon();
   }
 
   /** Gives the dock to a replica in reach, or with `null` to this member's own. The next press must find it there. */
   giveDock(seat: MemberId | null): void {
     this.reach.giveDock(seat);
-    this.#redraw.now();
+    this.redraw.now();
   }
 
   /** Ends the picture of a lie. */
   closeLie(): void {
     this.cluster.presenter?.goOn();
-    this.#redraw.now();
+    this.redraw.now();
   }
 
   setSuggestionsClosed(isClosed: boolean): void {
     this.#suggestions.setClosed(isClosed);
-    this.#redraw.now();
-  }
-
-  setSignaling(signaling: SignalingView): void {
-    this.#signaling = signaling;
-    this.#redraw.soon();
-  }
-
-  /** Sets the base URL of invitations: the address at which other devices can open this site. */
-  setSiteUrl(url: string): void {
-    this.#siteUrl = url;
-    this.#redraw.soon();
-  }
-
-  setStorage(storage: string): void {
-    this.#storage = storage;
-    this.#redraw.soon();
+    this.redraw.now();
   }
 
   /** Shows an important sentence until the facilitator's next action succeeds or the next command is sent. */
   setProblem(problem: string): void {
     this.#problem = problem;
-    this.#redraw.soon();
+    this.redraw.soon();
   }
 
   /** Checks whether the clients' history is linearizable. If `local` is set, the check includes `local` reads. */
   startLinearizabilityCheck(local: boolean): void {
-    const onProgress = () => this.#redraw.soon();
+    const onProgress = () => this.redraw.soon();
     const tagged = (verdict: HistoryVerdict) => this.#tagging.verdict(verdict, this.session.id);
     void this.#measurements.startLinearizabilityCheck(this.session.linearizability, {
       local,
@@ -322,10 +266,11 @@ export class RoomScreen {
 
   #onLinkSet({ peer, cut }: LinkFault): void {
     if (!cut && this.session.links.cutOf(peer)) this.#problem = partitionCannotEndText;
-    this.#redraw.now();
+    this.redraw.now();
   }
 
-  #onSessionEvent(event: SessionEvent): void {
+  #onSessionEvent(untagged: SessionEvent): void {
+    const event = this.#tagging.event(untagged, this.session);
     // A mere heartbeat needs no extra redraw, unless other updates may have been waiting for it.
     if (!this.cluster.onSessionEvent(event)) return;
     switch (event.type) {
@@ -335,12 +280,12 @@ export class RoomScreen {
         this.#freeSeatsAfterRemoval(event);
         // Redraw the lobby at once: buttons such as *One seat more* compute their new value from the displayed one.
         if (this.session.isFacilitator && !this.session.roomConfig?.genesis) {
-          return this.#redraw.now();
+          return this.redraw.now();
         }
         break;
       }
       case 'epoch':
-        this.#begin(event.run);
+        this.#measurements.begin(event.run.setting);
         this.#slowWrite.end();
         this.session.moderation.writers.save(
           this.#platform.tabStorage,
@@ -365,7 +310,7 @@ export class RoomScreen {
       case 'watched':
         return;
     }
-    this.#redraw.soon();
+    this.redraw.soon();
   }
 
   /** Hides each value that contains a moderated part. A new epoch forgets the parts, so new tabs would show it. */
@@ -375,9 +320,14 @@ export class RoomScreen {
     if (missing.length > 0) void this.facilitatorActions.hide(missing, true);
   }
 
-  #begin(run: EpochRun): void {
-    this.#measurements.begin(run.setting);
-    this.reach.begin(run);
+  /** A bot's screen opens in the middle of an epoch. The other replicas answer its request with their states. */
+  #catchUp(): void {
+    const { run, reporter } = this.session;
+    if (run) this.#measurements.begin(run.setting);
+    for (const event of reporter.snapshot()) this.#onSessionEvent(event);
+    // Nobody has noted which replicas were away during earlier lies, so these count as told.
+    this.cluster.lies?.update(() => []);
+    this.#askForTraces();
   }
 
   /** Whether the view stays the same until the next event, because it shows no running timer or elapsed time. */
@@ -398,6 +348,10 @@ export class RoomScreen {
     return (isFacilitator || !wantsSeat) && !this.seatChoice.isRemote;
   }
 
+  #askForTraces(): void {
+    this.session.traceReceiver.want(this.#showsAllSteps || this.#isInspecting ? 'full' : 'brief');
+  }
+
   #publish(): void {
     this.filterText = this.#filter();
     const picture = this.#picture();
@@ -416,13 +370,14 @@ export class RoomScreen {
   #stage() {
     const { session } = this;
     const now = this.#platform.clock.now();
-    session.traceReceiver.want(this.#showsAllSteps || this.#isInspecting ? 'full' : 'brief');
+    this.#askForTraces();
     const { cluster, reach } = this;
     const seats = cluster.seats().map((seat) => ({ ...seat, isInReach: reach.has(seat.id) }));
     const { facilitator, group } = this.#handle;
     // The first member of a group signs the group's epochs, but does not get a facilitator's controls.
     const mayOrder = facilitator.isOpen && !group;
-    const signaling = withServerLoss(this.#signaling, this.#handle);
+    const { tab, isDemo } = this.#member;
+    const signaling = withServerLoss(tab.facts().signaling, this.#handle);
     const problem = this.#problem;
     const facilitation = facilitationOf(this.#handle);
     const nextEpoch = nextEpochOf(this.#handle);
@@ -431,14 +386,14 @@ export class RoomScreen {
     const seatPlan = seatPlanOf(session, hall);
     const { guests } = this.seater;
     const known = roomHeaderOf(session, seats, { ...context, plannedSeats: seatPlan.size });
-    const link = this.#siteUrl + this.#inviteHash;
+    const link = tab.facts().siteUrl + tab.inviteHash;
     const url = session.door.hall ? hallInvitationUrl(link) : link;
     const inviteUrl = withFacilitatorName(url, this.#filter()(known.facilitatorName));
     const header = {
       ...withOwnWait(known, guests, session.id),
       inviteUrl,
-      tabUrl: this.#inviteHash,
-      isDemo: this.#isDemo(),
+      tabUrl: tab.inviteHash,
+      isDemo: isDemo(),
     };
     const { forensics, ...present } = cluster.present(seats, reach);
     const sent = cluster.presenter ? messagesSentIn(cluster.presenter.state) : {};
@@ -457,6 +412,7 @@ export class RoomScreen {
     const { presenter, eventLog, commands } = this.cluster;
     const docked = seats.find(({ id }) => id === this.reach.docked);
     const liar = stage.forensics?.liar ?? null;
+    const { signaling, storage } = this.#member.tab.facts();
     return {
       ...picture,
       ...stage,
@@ -473,10 +429,10 @@ export class RoomScreen {
       people: peopleViewOf(session),
       linearizability: this.#measurements.linearizability,
       files: session.files.state,
-      vitals: tabHealthOf(session, presenter?.state.seats ?? {}, this.#storage),
+      vitals: tabHealthOf(session, presenter?.state.seats ?? {}, storage),
       door: doorViewOf(this.#handle),
       rollCall: rollCallViewOf(this.#handle),
-      split: roomSplitViewOf(this.#handle, this.#signaling),
+      split: roomSplitViewOf(this.#handle, signaling),
       ...botSeatsOf(
         session,
         seats,
@@ -486,7 +442,7 @@ export class RoomScreen {
   }
 
   /** The card of this member's replica, for the dock of another screen; `null` without a seat. */
-  #card(): ReplicaCard | null {
+  card(): ReplicaCard | null {
     const { session } = this;
     const { picture, forensics } = this.#stage();
     const { header, seats } = picture;

@@ -1,8 +1,8 @@
-/** The screens of all members in this tab: its owner and its bots. */
+/** The members in this tab, its owner and its bots, and whose screen the tab shows. */
 import type { GroupState } from '#runtime/groups/follower.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
+import type { RoomMember, TabFacts } from './room-member.svelte.ts';
 import type { RoomScreen } from './room-screen.svelte.ts';
-import type { SignalingView } from '#ui/cluster/status/signaling-view.ts';
 import type { TabNavigationState } from '#app/shell/tab-navigation-state.ts';
 import {
   selectScreen,
@@ -12,22 +12,26 @@ import {
 } from './select-screen.ts';
 
 export class TabScreens {
-  all = $state.raw<readonly RoomScreen[]>([]);
-  /** The index of the visible screen. */
+  /** The tab's person, then its bots. */
+  members = $state.raw<readonly RoomMember[]>([]);
+  /** The index of the member whose screen is visible. */
   chosen = $state(0);
   /** Whether the user has asked to see the controls instead of the slide. It persists when they switch screens. */
   wantsControls = $state(false);
   /** The state of the groups; `null` unless the room is split into groups. */
   groups = $state.raw<GroupState | null>(null);
-  /** The main room's screens, hidden while this tab is in a group. They keep their history and their lessons. */
-  #covered: readonly RoomScreen[] = [];
-  #signaling: SignalingView = { state: 'none', text: '' };
-  #storage = '';
-  #siteUrl = '';
+  facts: TabFacts = { signaling: { state: 'none', text: '' }, storage: '', siteUrl: '' };
+  /** The main room's members, hidden while this tab is in a group. They keep their history and their lessons. */
+  #covered: readonly RoomMember[] = [];
+
+  /** The screen of the tab's person; `null` outside a room, and in the hall. */
+  get own(): RoomScreen | null {
+    return this.members[0]?.screen ?? null;
+  }
 
   /** The visible screen. */
   get current(): RoomScreen | null {
-    return this.all[this.chosen] ?? null;
+    return this.members[this.chosen]?.screen ?? null;
   }
 
   /** Selects the screen that the tab shows in the navigation state `place`. */
@@ -40,28 +44,28 @@ export class TabScreens {
   }
 
   /**
-   * Keeps one screen for each person and bot of `rooms`; only those of the first room can be shown. Existing screens
+   * Keeps one member for each person and bot of `rooms`; only those of the first room can be shown. Existing members
    * are reused, and the visible one stays selected.
    */
-  sync(rooms: readonly JoinedRoom[], open: (handle: JoinedRoom) => RoomScreen): void {
+  sync(rooms: readonly JoinedRoom[], open: (handle: JoinedRoom) => RoomMember): void {
     const before = this.#open;
-    const current = this.current;
-    const screenOf = (handle: JoinedRoom): RoomScreen =>
-      before.find(({ session }) => session === handle.session) ?? this.#initialize(open(handle));
+    const current = this.members[this.chosen];
+    const memberOf = (handle: JoinedRoom): RoomMember =>
+      before.find(({ session }) => session === handle.session) ?? open(handle);
     const [shown = [], ...covered] = rooms.map((room) =>
-      [room, ...room.bots.handles].map(screenOf),
+      [room, ...room.bots.handles].map(memberOf),
     );
-    if (shown[0] !== this.all[0]) this.wantsControls = false;
-    this.all = shown;
+    if (shown[0] !== this.members[0]) this.wantsControls = false;
+    this.members = shown;
     this.#covered = covered.flat();
-    for (const screen of before) if (!this.#open.includes(screen)) screen.close();
-    for (const screen of this.#covered) screen.show(false);
+    for (const member of before) if (!this.#open.includes(member)) member.close();
+    for (const member of this.#covered) member.show(false);
     this.choose(current && shown.includes(current) ? shown.indexOf(current) : 0);
   }
 
   close(): void {
-    for (const screen of this.#open) screen.close();
-    this.all = [];
+    for (const member of this.#open) member.close();
+    this.members = [];
     this.#covered = [];
     this.groups = null;
     this.chosen = 0;
@@ -69,8 +73,8 @@ export class TabScreens {
   }
 
   choose(index: number): void {
+    for (const [i, member] of this.members.entries()) member.show(i === index);
     this.chosen = index;
-    for (const [i, screen] of this.all.entries()) screen.show(i === index);
   }
 
   /** The tab's person takes a seat, or makes the tab a wall. */
@@ -86,30 +90,13 @@ export class TabScreens {
     this.groups = groups;
   }
 
-  setSignaling(signaling: SignalingView): void {
-    this.#signaling = signaling;
-    for (const screen of this.#open) screen.setSignaling(signaling);
+  setFacts(change: Partial<TabFacts>): void {
+    this.facts = { ...this.facts, ...change };
+    for (const { screen } of this.#open) screen?.redraw.soon();
   }
 
-  setStorage(storage: string): void {
-    this.#storage = storage;
-    for (const screen of this.#open) screen.setStorage(storage);
-  }
-
-  setSiteUrl(url: string): void {
-    this.#siteUrl = url;
-    for (const screen of this.#open) screen.setSiteUrl(url);
-  }
-
-  get #open(): readonly RoomScreen[] {
-    return [...this.all, ...this.#covered];
-  }
-
-  #initialize(screen: RoomScreen): RoomScreen {
-    screen.setSignaling(this.#signaling);
-    screen.setStorage(this.#storage);
-    screen.setSiteUrl(this.#siteUrl);
-    return screen;
+  get #open(): readonly RoomMember[] {
+    return [...this.members, ...this.#covered];
   }
 }
 

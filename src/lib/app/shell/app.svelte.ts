@@ -121,8 +121,8 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.#reload = new AutomaticReload(platform);
     this.rendezvous = new RendezvousChoice(platform);
     const { site } = this.rendezvous;
-    this.screens.setSiteUrl(site.url);
-    site.onChange = () => this.screens.setSiteUrl(site.url);
+    this.screens.setFacts({ siteUrl: site.url });
+    site.onChange = () => this.screens.setFacts({ siteUrl: site.url });
     this.tabs = new OwnTabs(this);
     this.lifecycle = new TabLifecycle(platform, {
       entries: () => this.#connection?.entries ?? [],
@@ -475,7 +475,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
 
   #onSignaling(state: SignalingState): void {
     this.signaling = state;
-    this.screens.setSignaling(signalingView(state));
+    this.screens.setFacts({ signaling: signalingView(state) });
     const seat = this.#seat;
     // The server has accepted a removed seat, so the removal was undone.
     if (state.state === 'connected' && seat?.role === 'removed') void seat.setRole('member');
@@ -535,9 +535,13 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     const code = this.memberCode;
     const link = this.#currentRoom;
     if (!code || !link) return;
-    const inviteHash = roomHash(link, this.rendezvous.place);
-    const tab = { isDemo: () => this.tabs.isDemo(link.code), screens: () => this.screens.all };
-    this.screens.sync(this.#rooms, (handle) => new code.RoomScreen(handle, inviteHash, tab));
+    const tab = {
+      inviteHash: roomHash(link, this.rendezvous.place),
+      isDemo: () => this.tabs.isDemo(link.code),
+      facts: () => this.screens.facts,
+      members: () => this.screens.members,
+    };
+    this.screens.sync(this.#rooms, (handle) => new code.RoomMember(handle, tab));
   }
 
   #onMember(handle: JoinedRoom): void {
@@ -550,7 +554,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.#noteStanding();
     void this.platform
       .persistStorage()
-      .then((isKept) => this.screens.setStorage(isKept ? 'persisted' : 'best effort'));
+      .then((isKept) => this.screens.setFacts({ storage: isKept ? 'persisted' : 'best effort' }));
   }
 
   #leave(reason: CloseReason): void {

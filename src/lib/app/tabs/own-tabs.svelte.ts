@@ -23,7 +23,7 @@ import { waitForTabs, type SeatingHost } from './tab-seating.ts';
 interface OpeningApp {
   readonly platform: PagePlatform;
   /** The screens of all members in this tab: first the user's own, then those of the bots. */
-  readonly screens: { readonly all: readonly SeatingHost[] };
+  readonly screens: { readonly own: SeatingHost | null };
   readonly rendezvous: { readonly place: PeerServerConfig | null };
   readonly place:
     | { readonly at: 'notice'; readonly notice: NoticeKind; readonly detail: string }
@@ -190,7 +190,7 @@ export class OwnTabs {
 
   /** The screen of this tab's user; `null` outside a room. */
   get #host(): SeatingHost | null {
-    return this.#app.screens.all[0] ?? null;
+    return this.#app.screens.own;
   }
 
   /** The reason why this tab is not in its room yet; empty while it is entering, and `null` if it is not trying. */

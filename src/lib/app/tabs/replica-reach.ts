@@ -19,8 +19,11 @@ import {
   type ReachMessage,
 } from './reach-channel.ts';
 
-/** How often a visible screen asks, in ms. The card of the dock needs news more often than the list of replicas. */
-const askEveryMs = { docked: 250, other: 1_000 } as const;
+/**
+ * How often a visible screen asks, in ms. The card of the dock needs news more often than the list of replicas. The
+ * first question opens a bot's screen, which has heard the other replicas only a moment later.
+ */
+const askEveryMs = { justDocked: 50, docked: 250, other: 1_000 } as const;
 /** A replica is out of reach if its tab has answered no question for this long, in ms. */
 export const silentMsMax = 5_000;
 /** A frozen tab gets its messages when it wakes. It drops an action that is older than this, in ms. */
@@ -33,7 +36,8 @@ export interface ReachOptions {
   readonly inTab: () => readonly ReplicaReach[];
   /** Builds the card of this member's replica; `null` if it has no seat. */
   readonly ownCard: () => ReplicaCard | null;
-  readonly redraw: Pick<RedrawScheduler, 'soon' | 'now' | 'isVisible'>;
+  /** The scheduler of this member's screen, if it has one. */
+  readonly redraw: () => Pick<RedrawScheduler, 'soon' | 'now' | 'isVisible'> | undefined;
 }
 
 export class ReplicaReach {
@@ -49,19 +53,23 @@ export class ReplicaReach {
   #lastOldLie: number | null = null;
   #channel: ReachChannel | null = null;
   #timer: TimerHandle | null = null;
-  readonly #stopListening: () => void;
+  readonly #stops: readonly (() => void)[];
 
   constructor(options: ReachOptions) {
     this.#options = options;
     this.#session = options.session;
-    this.#stopListening = this.#session.platform.onTabEvent(({ type }) => {
-      if (type === 'pagehide') this.#sayGone();
-      if (type === 'visible') this.#ask();
-    });
+    this.#stops = [
+      this.#session.listen((event) => event.type === 'epoch' && this.#begin(event.run)),
+      this.#session.platform.onTabEvent(({ type }) => {
+        if (type === 'pagehide') this.#sayGone();
+        if (type === 'visible') this.#ask();
+      }),
+    ];
+    if (this.#session.run) this.#begin(this.#session.run);
   }
 
-  /** Call it at each new epoch. A replica that keeps its seat also keeps the dock. */
-  begin({ setting, membership }: EpochRun): void {
+  /** A replica that keeps its seat in the new epoch also keeps the dock. */
+  #begin({ setting, membership }: EpochRun): void {
     const { id, code, platform } = this.#session;
     if (this.docked && !membership.members.includes(this.docked)) this.docked = null;
     this.card = null;
@@ -77,7 +85,7 @@ export class ReplicaReach {
   }
 
   close(): void {
-    this.#stopListening();
+    for (const stop of this.#stops) stop();
     this.#cancelTimer();
     this.#sayGone();
     this.#channel?.close();
@@ -95,8 +103,8 @@ export class ReplicaReach {
     this.card = null;
     this.#lastOldLie = null;
     this.#ask();
-    this.#askLater();
-    this.#options.redraw.soon();
+    this.#askLater(docked ? askEveryMs.justDocked : askEveryMs.other);
+    this.#options.redraw()?.soon();
   }
 
   /** Does nothing if `member` is out of reach. */
@@ -128,10 +136,9 @@ export class ReplicaReach {
     this.#channel?.send({ type: 'ask', docked: neighbour ? null : this.docked });
   }
 
-  #askLater(): void {
+  #askLater(ms: number = this.docked ? askEveryMs.docked : askEveryMs.other): void {
     this.#cancelTimer();
     if (!this.docked && !this.#channel) return;
-    const ms = this.docked ? askEveryMs.docked : askEveryMs.other;
     this.#timer = this.#session.platform.clock.setTimeout(() => this.#onTimer(ms), ms);
   }
 
@@ -140,7 +147,7 @@ export class ReplicaReach {
     if (this.docked && !this.#session.run?.membership.members.includes(this.docked))
       this.giveDock(null);
     this.#askLater();
-    if (!this.#options.redraw.isVisible) return;
+    if (!this.#options.redraw()?.isVisible) return;
     for (const [member, ms] of this.#silentMs) {
       if (ms < silentMsMax) this.#silentMs.set(member, ms + passedMs);
       else this.#onGone(member);
@@ -182,7 +189,7 @@ export class ReplicaReach {
   }
 
   #onHeard(member: MemberId): void {
-    if (!this.has(member)) this.#options.redraw.soon();
+    if (!this.has(member)) this.#options.redraw()?.soon();
     this.#silentMs.set(member, 0);
   }
 
@@ -192,7 +199,7 @@ export class ReplicaReach {
       this.card = null;
       this.#lastOldLie = null;
     }
-    this.#options.redraw.soon();
+    this.#options.redraw()?.soon();
   }
 
   /** Keeps only the lies that were told while the replica had the dock, so that the ring draws no old lie again. */
@@ -201,9 +208,9 @@ export class ReplicaReach {
     const lastOld = (this.#lastOldLie ??= card.forensics.liar?.lies[0]?.number ?? 0);
     const before = this.card;
     this.card = { ...card, toldLies: card.toldLies.filter(({ number }) => number > lastOld) };
-    const { redraw } = this.#options;
-    // The buttons answer a press at once. The seats change with each heartbeat, and need no drawing of their own.
-    if (redraw.isVisible && !isSame(before?.replica.buttons, card.replica.buttons)) redraw.now();
-    else if (!isSame({ ...before, seats: [] }, { ...this.card, seats: [] })) redraw.soon();
+    const redraw = this.#options.redraw();
+    // The card answers a press at once. The seats change with each heartbeat, and need no drawing of their own.
+    if (redraw?.isVisible && !isSame(before?.replica, card.replica)) redraw.now();
+    else if (!isSame({ ...before, seats: [] }, { ...this.card, seats: [] })) redraw?.soon();
   }
 }

@@ -62,8 +62,8 @@ type Outline<N> = Pick<
   'events' | 'detail' | 'terms' | 'messageCounts'
 >;
 
-/** How much of each trace a screen shows (room/traces/brief-trace.ts). */
-export const traceDetailSchema = v.picklist(['brief', 'full']);
+/** How much of each trace a member shows (room/traces/brief-trace.ts); `none` without a screen. */
+export const traceDetailSchema = v.picklist(['none', 'brief', 'full']);
 export type TraceDetail = v.InferOutput<typeof traceDetailSchema>;
 
 export const replicaStepIdSchema: v.GenericSchema<unknown, ReplicaStepId> = v.strictTuple([

@@ -40,7 +40,7 @@ export type ScreenSession = Pick<
   | 'recordings'
   | 'linearizability'
 > & {
-  readonly reporter: Pick<RoomSession['reporter'], 'forget'>;
+  readonly reporter: Pick<RoomSession['reporter'], 'snapshot'>;
   readonly traceReceiver: Pick<RoomSession['traceReceiver'], 'want'>;
 };
 

@@ -3,6 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 import type { Activity } from './activity.ts';
+import type { EpochRun } from './epoch/epoch-run.ts';
 import type { GroupMembership } from './split/handles.ts';
 import type { SeatFileOptions } from './files/seat-file.ts';
 import type { TabLagReport } from './messages.ts';
@@ -30,6 +31,8 @@ export interface SessionOptions extends Pick<SeatFileOptions, 'draft'> {
   readonly lag: () => TabLagReport | null;
   /** What this device can do; `null` if it is not reported. */
   readonly facts: (() => Promise<DeviceCapabilities>) | null;
+  /** The running epoch of `member`, if that member runs in this tab. */
+  readonly runInTab?: (member: MemberId) => EpochRun | null;
   /** Makes and ends links in a room too large for links between all. */
   readonly dialler: LinkDialer;
   /** The key that a member proved over a link; `null` before its first link. */

@@ -81,6 +81,7 @@ import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { hungWorkerFailure } from '#protocols/shared/contract/sandbox.ts';
 import { StatusReporter } from './status-reporter.ts';
 import type { TraceMessage } from './relays/trace-decoder.ts';
+import { progressOf, type ProgressReport } from './traces/progress.ts';
 import { TraceReceiver } from './traces/trace-receiver.ts';
 import { TraceSender } from './traces/trace-sender.ts';
 import { LieRepeater } from './accountability/repeated-lie.ts';
@@ -250,6 +251,7 @@ export class RoomSession implements RoomHandle {
       ...this.#options,
       now: () => roomTopologyOf(this),
       knows: (member) => this.members.get(member) !== undefined,
+      hasScreen: (member) => this.traceSender.hasScreen(member),
       guard: this.guard,
       receive: (from, message) => this.#receive(from, message),
     });
@@ -442,7 +444,10 @@ export class RoomSession implements RoomHandle {
 
   /** Decodes a trace message; `null` if it is invalid or belongs to another epoch. */
   #decodeTrace(from: MemberId, type: TraceMessageType, body: Uint8Array): TraceMessage | null {
-    const decoded = this.run?.traceDecoder.decode(type, body);
+    const decoder = this.run?.traceDecoder;
+    const sender = this.#options.runInTab?.(from)?.traceDecoder;
+    const decoded =
+      from === this.id ? decoder?.decodeOwnBatch(body) : decoder?.decode(type, body, sender);
     if (decoded?.ok) return decoded.value;
     if (decoded) this.#refuse(from, refusalForDecodeError(decoded.error));
     return null;
@@ -451,14 +456,25 @@ export class RoomSession implements RoomHandle {
   #onTrace(from: MemberId, message: TraceMessage | null): void {
     const { run } = this;
     if (!run || !message) return;
-    if (message.type === 'machine') this.relays.reported(from, message);
-    if (message.type === 'steps') {
-      if (from === this.id) this.seatClaims.learn(message.summary);
-      // A facilitator's screen gets traces from across a partition, but its forensics must not use them.
-      if (!this.mesh.isOnOtherSide(from)) this.forensics.compare(from, message.summary);
-      this.#emit({ type: 'steps', from, batch: message });
-    } else if (message.type === 'machine') this.#emit({ type: 'machine', from, report: message });
-    else if (!run.seated) this.#emit({ ...message, from });
+    switch (message.type) {
+      case 'steps':
+        if (from === this.id) this.seatClaims.learn(message.summary);
+        this.#onProgress(from, progressOf(message));
+        return this.#emit({ type: 'steps', from, batch: message });
+      case 'progress':
+        return this.#onProgress(from, message);
+      case 'machine':
+        this.relays.reported(from, message);
+        return this.#emit({ type: 'machine', from, report: message });
+      case 'store':
+        if (!run.seated) this.#emit({ ...message, from });
+    }
+  }
+
+  #onProgress(from: MemberId, progress: ProgressReport): void {
+    // A facilitator's screen gets traces from across a partition, but its forensics must not use them.
+    if (!this.mesh.isOnOtherSide(from)) this.forensics.compare(from, progress);
+    this.lieRepeater.onProgress(from, progress);
   }
 
   #refuse(from: MemberId, refusal: GuardRefusal): void {
@@ -565,11 +581,11 @@ export class RoomSession implements RoomHandle {
         // Tell the others at once about the first unstored write. Later counts go with the regular report.
         return this.reporter.reportChange((event.unstored?.writes ?? 0) > 1 ? 'own screen' : 'all');
       case 'trace': {
-        const batch = this.#decodeTrace(this.id, 'steps', event.bytes);
+        const decoded = this.#decodeTrace(this.id, 'steps', event.bytes);
+        const batch = decoded?.type === 'steps' ? decoded : null;
         // Send the trace to the other screens. This tab's own screen gets it directly, below.
-        if (run.seated && !this.#isSecretlyCutOff)
-          this.traceSender.send(run, event.bytes, batch?.type === 'steps' ? batch : null);
-        this.reporter.traced();
+        if (run.seated && !this.#isSecretlyCutOff) this.traceSender.send(run, event.bytes, batch);
+        this.reporter.traced(batch);
         this.#onTrace(this.id, batch);
         if (event.notes.length > 0) this.#emit({ type: 'noted', notes: event.notes });
         return run.machine?.traceTaken(this.traceSender.mostDetailWanted);

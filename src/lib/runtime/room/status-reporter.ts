@@ -5,6 +5,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import { encodeSection } from './guard/sections.ts';
@@ -32,6 +33,7 @@ export class StatusReporter {
   readonly #faults = new MemberMap<FaultsMessage>();
   #store: { readonly run: EpochRun; readonly update: Store } | null = null;
   #storeDueAt = 0;
+  #lastBatch: TraceBatch<unknown> | null = null;
 
   /** @param emit notifies this tab's own screen */
   constructor(session: RoomSession, emit: (update: SessionEvent) => void) {
@@ -85,20 +87,41 @@ export class StatusReporter {
     return this.#isPublic ? this.#currentReport() : null;
   }
 
-  /** Makes the next regular report complete, for a new link or screen that knows nothing yet. */
-  forget(): void {
-    this.#filter.forget();
-    this.#storeDueAt = 0;
+  /** What this member's new screen has missed of the epoch: the state of the own replica, and the others' faults. */
+  snapshot(): readonly SessionEvent[] {
+    const { id: from, run } = this.#session;
+    const batch = this.#summaryBatch();
+    const report = this.#currentReport();
+    const store = this.#currentStore();
+    const events: SessionEvent[] = [];
+    if (batch) events.push({ type: 'steps', from, batch });
+    if (report) events.push({ type: 'machine', from, report });
+    if (store) events.push({ ...store, from });
+    for (const [member, { cluster, faults }] of this.#faults) {
+      if (cluster === run?.setting.cluster) events.push({ type: 'faults', from: member, faults });
+    }
+    return events;
+  }
+
+  /** Sends the replica's state to a screen that has just opened. A crashed or frozen replica would publish no batch. */
+  sendSnapshot(to: MemberId): void {
+    const { run, relays, moderation } = this.#session;
+    if (!run || !this.#isPublic) return;
+    const store = run.membership.members.includes(to) ? null : this.#currentStore();
+    const storeReport = store && buildStoreReport(run, store, moderation);
+    const messages = [this.#summaryBatch(), this.#currentReport(), storeReport];
+    relays.messenger.send(to, messages.filter((one) => one !== null).map(encodeSection));
   }
 
   /** Makes the next regular report complete for `peer`. A seat has its own store, so the watchers get no copy for it. */
   onLinkUp(peer: MemberId): void {
-    if (this.#session.run?.membership.members.includes(peer)) this.#filter.forget();
-    else this.forget();
+    this.#filter.forget();
+    if (!this.#session.run?.membership.members.includes(peer)) this.#storeDueAt = 0;
   }
 
-  /** Records that the replica's trace has just been sent. */
-  traced(): void {
+  /** Records that the replica's trace has just been sent; `null` if it is invalid. */
+  traced(batch: TraceBatch<unknown> | null): void {
+    this.#lastBatch = batch;
     this.#filter.traced(this.#session.clock.now());
   }
 
@@ -129,10 +152,22 @@ export class StatusReporter {
     return buildMachineReport(run, machine, settings, lag());
   }
 
+  /** The last batch of this epoch without its steps, which a new screen must not show as if they had just happened. */
+  #summaryBatch(): TraceBatch<unknown> | null {
+    const batch = this.#lastBatch;
+    if (!batch || batch.cluster !== this.#session.run?.setting.cluster) return null;
+    return { ...batch, heard: {}, events: [] };
+  }
+
+  #currentStore(): Store | null {
+    const { run } = this.#session;
+    return run?.seated && this.#store?.run === run ? this.#store.update : null;
+  }
+
   #reportStore(): void {
     const { id, run, relays, moderation, clock } = this.#session;
-    if (!run?.seated || this.#store?.run !== run) return;
-    const { update } = this.#store;
+    const update = this.#currentStore();
+    if (!run || !update) return;
     this.#storeDueAt = clock.now() + storeRepeatMs;
     this.#emit({ ...update, from: id });
     relays.reportStore(() => encodeSection(buildStoreReport(run, update, moderation)));

@@ -134,8 +134,8 @@ export const facilitatorFuzzActions = {
   ),
   'show another screen': facilitatorFuzzAction(2, ({ person, random }) => {
     const screens = person.tab.app?.screens;
-    if (!screens || screens.all.length < 2) return false;
-    return screens.choose(random.between(0, screens.all.length - 1));
+    if (!screens || screens.members.length < 2) return false;
+    return screens.choose(random.between(0, screens.members.length - 1));
   }),
   "give a bot's seat": facilitatorFuzzAction(3, ({ screen, view, random }) =>
     withRandomItem(random, view.seatTransfers, (gift) => screen.facilitatorActions.giveSeat(gift)),

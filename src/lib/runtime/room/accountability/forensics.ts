@@ -7,7 +7,6 @@ import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { declaredLies, ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { transcriptLines } from '#protocols/shared/kit/evidence/transcript.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MaybePromise } from '#runtime/host/crypto/signer.ts';
@@ -39,6 +38,7 @@ import {
 } from '../messages.ts';
 import type { DiskValue, MemberStorage } from '../seats/member-storage.ts';
 import type { SessionEvent } from '../session-events.ts';
+import type { ProgressReport } from '../traces/progress.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 
@@ -262,7 +262,7 @@ export class RoomForensics {
   }
 
   /** Compares what `from` says it has executed with what this tab's replica executed. */
-  compare(from: ReplicaId, { executed }: ReplicaSummary): void {
+  compare(from: ReplicaId, { executed }: ProgressReport): void {
     const others = this.#run?.setting.voters.filter((id) => id !== this.#options.self) ?? [];
     if (!executed || !others.includes(from)) return;
     this.#sendQuestions(this.#divergence.compare(from, executed));

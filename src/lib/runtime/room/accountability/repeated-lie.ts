@@ -1,10 +1,10 @@
 /** *Try it under PBFT*, or under Raft: the liar of one cluster tells the same two words in the next, from its first seat. */
 import type { Behaviour, LieWords } from '#protocols/shared/checking/behaviour.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
 import type { RoomSession } from '../session.ts';
+import type { ProgressReport } from '../traces/progress.ts';
 
 /** A lie with two words, in a form that outlasts its roster. */
 export interface ToldWords<Id> {
@@ -62,7 +62,6 @@ export class LieRepeater {
       if (event.type === 'epoch') this.#begin(event.run);
       // New words for the same victims do not change the declaration, so they bring no `declared` event.
       if (event.type === 'changed' && session.forensics.isLying) this.#remember();
-      if (event.type === 'steps') this.#onReport(event.from, event.batch.summary);
     });
   }
 
@@ -109,9 +108,9 @@ export class LieRepeater {
    * A replica that has not started would miss its word. So would one that lacks the entry before it: where the first seat
    * need not lead, the lie waits until the room's first write is no longer on its way.
    */
-  #onReport(id: MemberId, { lastWrite }: ReplicaSummary): void {
+  onProgress(id: MemberId, { hasWritten }: ProgressReport): void {
     const pending = this.#pending;
-    if (!pending || (pending.awaitsWrite && !lastWrite?.value)) return;
+    if (!pending || (pending.awaitsWrite && !hasWritten)) return;
     pending.unready.delete(id);
     if (pending.unready.size === 0) pending.tell();
   }

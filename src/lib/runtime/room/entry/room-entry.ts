@@ -465,6 +465,7 @@ export class RoomEntry {
       ...(draft && { draft }),
       group,
       isInTab: (id) => this.#bots.isInTab(id),
+      runInTab: (id) => this.#bots.sessions.find((bot) => bot.id === id)?.run ?? null,
       admits: ({ id }) => this.#isLinkAllowed(id) || elsewhere,
       mayDial: (id, tab) => this.#isLinkAllowed(id) && this.#present.has(tab),
     });

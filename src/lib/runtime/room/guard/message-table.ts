@@ -23,6 +23,7 @@ import {
   type RoomMessage,
 } from '../messages.ts';
 import { relayAskBytesMax } from '../relays/relay-ask.ts';
+import { progressReportSchema } from '../traces/progress.ts';
 import { allowedSenders, type MessageRule } from './message-rule.ts';
 
 const { all, seats, facilitators } = allowedSenders;
@@ -119,12 +120,13 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
 /**
  * Sections of kind `trace`. A replica publishes at most 70 batches and 400 kB a second, and 4 stores. Its page
  * reports once a second, and at each change of its faults or of the messages that wait. A `traceDelta` holds one `steps`
- * and one `machine`, which also count under their own rows.
+ * and one `machine`, which also count under their own rows. A batch causes at most one `progress`.
  */
 export const traceMessageRules = {
   steps: { from: seats, kB: 64, rate: [150, 500], travels: 'to all' },
   machine: { from: seats, kB: 16, rate: [60, 200], travels: 'to all' },
   traceDelta: { from: seats, kB: 80, rate: [150, 800], travels: 'link' },
+  progress: { from: seats, kB: 0.3, rate: [150, 45], travels: 'link' },
   store: { from: seats, kB: 170, rate: [10, 400], travels: 'newest' },
 } as const satisfies Record<string, MessageRule>;
 
@@ -244,6 +246,7 @@ export function epochMessageSchemasOf(
   return {
     steps: traceBatchSchema(protocol),
     machine: machineReportSchema,
+    progress: progressReportSchema,
     store: storeReportSchema,
     consensus: envelopeSchema(protocol.message),
     request: requestEnvelopeSchema(protocol.clientMessage),

@@ -34,8 +34,8 @@ const isUnlisted = ({ door, facilitators }: ModerationSource, id: MemberId): boo
 const rosterOf = ({ genesis }: RoomConfig): readonly NameRecord[] => genesis?.genesis.roster ?? [];
 
 export class Moderation {
-  readonly writers = new WriterIndex();
-  readonly valueParts = new ValuePartIndex();
+  writers = new WriterIndex();
+  valueParts = new ValuePartIndex();
   /** The names of the hall's guests, who have no links. Only a facilitator's tab knows them. */
   hall: { readonly named: readonly (NameRecord & { readonly isPresent: boolean })[] } = {
     named: [],
@@ -69,6 +69,12 @@ export class Moderation {
    */
   follow(other: Moderation): void {
     this.#rooms = [...other.#rooms, ...this.#rooms];
+  }
+
+  /** A bot knows the writers that its tab's person knows. Only a screen learns them, and a new epoch names none. */
+  shareWritersWith(person: Moderation): void {
+    this.writers = person.writers;
+    this.valueParts = person.valueParts;
   }
 
   get rules(): ModerationRules {

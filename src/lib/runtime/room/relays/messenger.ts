@@ -53,6 +53,8 @@ export interface MessengerOptions {
    * while each message costs every tab a signature check.
    */
   readonly knows: (member: MemberId) => boolean;
+  /** Whether `peer` has a screen. A bot has none until somebody opens it, and gets no traces or stores. */
+  readonly hasScreen: (peer: MemberId) => boolean;
   readonly guard: MessageGuard;
   /** Handles a message for this tab that the guard let pass. */
   readonly receive: (from: MemberId, message: ClassifiedSection) => void;
@@ -157,13 +159,18 @@ export class RoomMessenger {
   }
 
   /**
-   * The peers that get this tab's trace over a direct link. Hidden pages are included only in a small room, where they
-   * can show the trace later.
+   * The peers that follow this tab's replica over a direct link. Hidden pages are included only in a small room, where
+   * they can show the trace later.
    */
+  observers(): readonly MemberId[] {
+    const peers = this.#direct();
+    const isSmall = peers.length < limits.smallRoomMax;
+    return isSmall ? peers : peers.filter((peer) => !this.unseen.has(peer));
+  }
+
+  /** The observers that get this tab's trace. */
   screens(): readonly MemberId[] {
-    const screens = this.#direct();
-    const isSmall = screens.length < limits.smallRoomMax;
-    return isSmall ? screens : screens.filter((peer) => !this.unseen.has(peer));
+    return this.observers().filter(this.#options.hasScreen);
   }
 
   /** Sends a batch of trace to every screen, as soon as its link is idle. */
@@ -174,13 +181,14 @@ export class RoomMessenger {
     if (this.clusterMembers) void this.#write(section, null);
   }
 
-  /** Sends the content of the store to everybody but `members`, who have a copy. */
+  /** Sends the content of the store to all screens but those of `members`, who have a copy. */
   sendToWatchers(members: readonly MemberId[], report: () => FrameSection): void {
-    const watching = this.linked().filter((peer) => !members.includes(peer));
+    const { mesh, hasScreen } = this.#options;
+    const watching = this.linked().filter((peer) => !members.includes(peer) && hasScreen(peer));
     if (!this.clusterMembers && watching.length === 0) return;
     const section = report();
     if (this.clusterMembers) return void this.#write(section, null);
-    for (const peer of watching) this.#options.mesh.send(peer, [section]);
+    for (const peer of watching) mesh.send(peer, [section]);
   }
 
   /** Handles a frame section that arrived over the direct link from `from`, once the guard admits it. */
@@ -316,7 +324,9 @@ export class RoomMessenger {
 
   /** Whether to forward `message` to `peer`. The parent always gets it, even if it is in the cluster, as a bot's may be. */
   #leadsTo(peer: MemberId, message: RelayedMessage): boolean {
-    return peer === this.#parent || isFor(peer, message, this.clusterMembers);
+    if (peer === this.#parent) return true;
+    if (message.kind === 'trace' && !this.#options.hasScreen(peer)) return false;
+    return isFor(peer, message, this.clusterMembers);
   }
 
   /** The peers that get broadcasts over a direct link: all of them, or with a relay tree only fellow cluster members. */

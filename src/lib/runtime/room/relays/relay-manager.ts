@@ -65,6 +65,7 @@ export interface RelayManagerOptions extends Pick<
   readonly mesh: MeshTransport;
   readonly now: () => RoomTopology;
   readonly knows: MessengerOptions['knows'];
+  readonly hasScreen: MessengerOptions['hasScreen'];
   readonly receive: MessengerOptions['receive'];
   readonly guard: MessengerOptions['guard'];
 }
@@ -100,7 +101,7 @@ export class RelayManager {
   #isOver = false;
 
   constructor(options: RelayManagerOptions) {
-    const { seat, code, mesh, clock, knows, receive, guard } = options;
+    const { seat, code, mesh, clock, knows, hasScreen, receive, guard } = options;
     this.#options = options;
     this.#self = seat.id;
     this.messenger = new RoomMessenger({
@@ -114,6 +115,7 @@ export class RelayManager {
       incarnation: seat.pageIncarnation,
       // The signaling server does not know the bots: the room config names them.
       knows: (id) => knows(id) || options.now().tabs.has(id),
+      hasScreen,
       receive,
       guard,
     });

@@ -97,7 +97,7 @@ export class Bots {
     return [...(this.#person ? [this.#person] : []), ...this.#bots].map(({ session }) => session);
   }
 
-  /** The handles of this tab's bots, whose screens can be shown here. */
+  /** The handles of this tab's bots, whose screens can be opened here. */
   get handles(): readonly JoinedRoom[] {
     return this.#bots.map(({ handle }) => handle);
   }
@@ -256,6 +256,9 @@ export class Bots {
     });
     const { session } = member;
     session.moderation.follow(person.session.moderation);
+    session.moderation.shareWritersWith(person.session.moderation);
+    // A bot has no screen until somebody opens it.
+    session.traceReceiver.want('none');
     const leave = (reason: CloseReason): void => session.leave(reason);
     const handle: JoinedRoom = { ...person.handle, session, seat, leave };
     const bot: Bot = { ...member, seat, handle, seated: false, wants: null, lastInput: '' };

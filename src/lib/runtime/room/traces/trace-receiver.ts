@@ -29,7 +29,10 @@ export class TraceReceiver {
     return this.#detail;
   }
 
-  /** Asks the replicas for this level of detail. In a small cluster it only decides how often they report heartbeats. */
+  /**
+   * Asks the replicas for this level of detail. In a small cluster, `brief` and `full` differ only in how often the
+   * replicas report heartbeats.
+   */
   want(detail: TraceDetail): void {
     if (detail === this.#detail) return;
     this.#detail = detail;

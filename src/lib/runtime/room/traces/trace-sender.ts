@@ -1,10 +1,12 @@
 /**
  * Sends this replica's trace to the other screens. In a large cluster, each screen gets the detail that it has asked
- * for, as a delta (delta.ts). The text of a delta has two lines: the batch, and the report of the machine.
+ * for, as a delta (delta.ts). The text of a delta has two lines: the batch, and the report of the machine. A member
+ * without a screen gets only the replica's progress (progress.ts).
  */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { TraceBatch, TraceDetail } from '#runtime/host/trace-wire.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
@@ -13,12 +15,15 @@ import { encodeSection, sectionOfBody } from '../guard/sections.ts';
 import type { RoomSession } from '../session.ts';
 import { briefBatchOf } from './brief-trace.ts';
 import { encodeDelta } from './delta.ts';
+import { progressOf, type ProgressReport } from './progress.ts';
 
 /**
  * If no batch comes for this long, in ms, the page sends the machine report on its own. A running replica publishes a
  * batch every 2 s.
  */
 const overdueMs = 2_500;
+/** Unchanged progress is repeated with the first batch after this long, in ms: a search for a fork retries by it. */
+const progressRepeatMs = 900;
 
 /** The text that was last sent for one level of detail. */
 interface Sent {
@@ -36,6 +41,7 @@ export class TraceSender {
   readonly #session: RoomSession;
   readonly #wanted = new MemberMap<TraceDetail>();
   readonly #sent = new Map<TraceDetail, Sent>();
+  #progress: { readonly report: ProgressReport; readonly at: number } | null = null;
   #overdue: TimerHandle | null = null;
 
   constructor(session: RoomSession) {
@@ -44,7 +50,15 @@ export class TraceSender {
 
   /** Records the level of detail that `from` wants. It applies from the next batch on. */
   onDetailWanted(from: MemberId, detail: TraceDetail): void {
+    const { roomConfig, reporter } = this.#session;
+    const hasOpened = !this.hasScreen(from) && detail !== 'none';
     this.#wanted.set(from, detail);
+    // Only a bot's screen opens late. A guest must not get a large answer for each small message (T5).
+    if (hasOpened && roomConfig?.bots.some(({ id }) => id === from)) reporter.sendSnapshot(from);
+  }
+
+  hasScreen(member: MemberId): boolean {
+    return this.#wanted.get(member) !== 'none';
   }
 
   /** The most detail that a screen wants, this tab's own included. Watchers in a relay tree cannot ask, and get all. */
@@ -75,6 +89,20 @@ export class TraceSender {
       this.#expectNextBatch();
     }
     this.#session.relays.messenger.sendToScreens(sectionOfBody('steps', bytes), this.served);
+    if (batch) this.#sendProgress(progressOf(batch));
+  }
+
+  #sendProgress(report: ProgressReport): void {
+    const { relays, clock } = this.#session;
+    const { messenger } = relays;
+    const receivers = messenger.observers().filter((id) => !this.hasScreen(id));
+    if (receivers.length === 0) return;
+    const last = this.#progress;
+    const at = clock.now();
+    if (last && at - last.at < progressRepeatMs && isSame(report, last.report)) return;
+    this.#progress = { report, at };
+    const section = encodeSection(report);
+    for (const id of receivers) messenger.send(id, [section]);
   }
 
   #sendDeltas(detail: TraceDetail, batch: TraceBatch<unknown>): void {

@@ -85,7 +85,7 @@ test('a room with bots, a hall and a lesson uses no real clock, timer, port or c
       'latecomer 0 0 2000, write in the hall 0 0 500, start a lesson 0 0 4000',
   );
   // Code that loads on demand may read the clock while it loads.
-  await playFuzzPlan(plan);
+  await playFuzzPlan({ ...plan, isUnsaved: true });
   const spies = [
     vi.spyOn(Date, 'now'),
     vi.spyOn(performance, 'now'),
@@ -103,7 +103,7 @@ test('a room with bots, a hall and a lesson uses no real clock, timer, port or c
       return 0;
     }) as never);
   }
-  const run = await playFuzzPlan(plan);
+  const run = await playFuzzPlan({ ...plan, isUnsaved: true });
   vi.restoreAllMocks();
   expect([...callers]).toEqual([]);
   expect([run.failure, run.plan.steps.length]).toEqual([null, 6]);

@@ -180,9 +180,13 @@ export function failureOf(error: unknown): FuzzRunResult['failure'] {
   return { kind: 'exception', message: String((error as Error).stack) };
 }
 
-type Play = Omit<FuzzPlan, 'steps'> & { act(player: Player): Promise<void> };
+type Play = Omit<FuzzPlan, 'steps'> & {
+  act(player: Player): Promise<void>;
+  /** Whether the run stays unsaved. Saving has budgets in real time. */
+  readonly isUnsaved?: boolean;
+};
 
-function playOnce({ seed, setup, script, act }: Play, narrate?: StepLogger) {
+function playOnce({ seed, setup, script, act, isUnsaved }: Play, narrate?: StepLogger) {
   const story = async (room: SimulatedRoom) => {
     const player = new Player(room, narrate);
     let recovered: RecoveryResult | null = null;
@@ -192,7 +196,7 @@ function playOnce({ seed, setup, script, act }: Play, narrate?: StepLogger) {
       await act(player);
       recovered = await player.recover();
       await checkFirstLie(room, seed);
-      const compared = await player.savedRun.run();
+      const compared = isUnsaved ? 0 : await player.savedRun.run();
       narrate?.(`The saved run has the same verdict in ${compared} periods.`);
     } catch (error) {
       failure = failureOf(error);
@@ -228,7 +232,10 @@ async function play(what: Play, narrate?: StepLogger): Promise<FuzzRunResult> {
   return earlier.failure ? earlier : run;
 }
 
-export function playFuzzPlan(plan: FuzzPlan, narrate?: StepLogger): Promise<FuzzRunResult> {
+export function playFuzzPlan(
+  plan: FuzzPlan & Pick<Play, 'isUnsaved'>,
+  narrate?: StepLogger,
+): Promise<FuzzRunResult> {
   return play({ ...plan, act: (player) => player.takeAll(plan.steps) }, narrate);
 }
 

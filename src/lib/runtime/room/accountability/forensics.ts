@@ -105,10 +105,7 @@ export class RoomForensics {
         genesis: run.genesis,
         cluster: run.setting.cluster,
         rules,
-        broadcast: ({ summary, message }) => {
-          run.recordProof(message);
-          announce(summary);
-        },
+        broadcast: ({ summary }) => announce(summary),
         testify: () => run.machine?.testify(null) ?? Promise.resolve(null),
         convicted: (evidence) => emit({ type: 'convicted', evidence }),
         forked: (fork) => emit({ type: 'forked', fork }),

@@ -25,10 +25,8 @@ import type { RoomFiles } from '../files/room-files.ts';
 import { LostWriteTracker } from '../seats/lost-writes.ts';
 import type { Seat } from '../seats/seats.ts';
 import { Membership } from '../membership.ts';
-import type { RoomMessage } from '../messages.ts';
 import { codeVersion } from '../recording/saved-run-format.ts';
 import type { RecordingStore } from '../recording/recording-store.ts';
-import { toJsonLine } from '../recording/gzip-lines.ts';
 import type { PresenceTracker } from '../presence.ts';
 import type { RecordingExchange } from '../recording/recording-exchange.ts';
 import { TraceDecoder } from '../relays/trace-decoder.ts';
@@ -234,11 +232,6 @@ export class EpochRun {
   deliver(from: ReplicaId, type: WorkerMessageType, bytes: Uint8Array): void {
     if (type === 'reply') this.#client.deliver(from, bytes);
     else this.machine?.deliver(from, { kind: type, bytes });
-  }
-
-  /** Adds evidence or a fork to the recording, as this tab sends it to the others. */
-  recordProof(message: RoomMessage): void {
-    this.#record(toJsonLine({ type: 'proof', message }));
   }
 
   /** The epoch is over for this tab: its replica and its client stop. */

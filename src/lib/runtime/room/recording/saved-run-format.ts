@@ -182,7 +182,7 @@ const lineSchema = v.variant('type', [
     records: v.array(v.strictTuple([v.string(), v.unknown()])),
   }),
   v.strictObject({ type: v.literal('device'), device: deviceSettingsSchema }),
-  /** Evidence or a fork that the page knew by then, as a room message. Readers must verify it. */
+  /** In formats 3 and 4: evidence or a fork that the page knew by then, as a room message. Readers must verify it. */
   v.strictObject({ type: v.literal('proof'), message: v.unknown() }),
   endSchema,
 ]);

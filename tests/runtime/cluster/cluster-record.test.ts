@@ -57,6 +57,20 @@ test('a full record drops its oldest events, and still begins with the facts tha
   expect(JSON.stringify([...disk]).length).toBeLessThan(10_000);
 });
 
+test('a summary that does not change is read with every batch, also after its first one was dropped', async () => {
+  const { open, note } = browser();
+  const record = await open();
+  for (let i = 0; i < 100; i++) {
+    const summary = { term: i < 95 ? 1 : 2 };
+    record.add({ type: 'steps', from: 'ben', batch: { summary, events: [] } });
+    note(record, randomBytes(100).toString('hex'));
+  }
+  const terms = [];
+  for await (const { events } of record.read())
+    terms.push(...events.flatMap(({ event }) => event.batch?.summary.term ?? []));
+  expect(terms.join('')).toMatch(/^1{5,60}2{5}$/);
+});
+
 test('a reload loses nothing, although its last write to the disk does not end', async () => {
   const { state, open, note } = browser();
   note(await open(), 'before');

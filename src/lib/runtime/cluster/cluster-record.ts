@@ -6,6 +6,8 @@
 import { gunzipSync, gzipSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import {
@@ -13,7 +15,7 @@ import {
   type DiskValue,
   type TabValue,
 } from '#runtime/room/seats/member-storage.ts';
-import { factKeyOf, type ClusterEvent } from './cluster-events.ts';
+import { factKeyOf, type ClusterEvent, type StepBatch } from './cluster-events.ts';
 import type { RecordedEvent } from './record-format.ts';
 
 /** New events are compressed at the latest when they have so many characters. */
@@ -44,6 +46,24 @@ const pack = (events: readonly string[]): string =>
 
 const unpack = (text: string): RecordPart['events'] =>
   JSON.parse(strFromU8(gunzipSync(strToU8(atob(text), true)))) as RecordPart['events'];
+
+/** Most batches have only heartbeats. Their summary is most of their size, so it is stored only when it has changed. */
+function withoutSameSummary(event: ClusterEvent, before: ClusterEvent | undefined): object {
+  if (event.type !== 'steps' || before?.type !== 'steps') return event;
+  const { summary, ...batch } = event.batch;
+  return isSame(summary, before.batch.summary) ? { ...event, batch } : event;
+}
+
+/** Undoes {@link withoutSameSummary}, and keeps `summaries` up to date with each seat's last one. */
+function withSummary(
+  { at, event }: RecordedEvent<ClusterEvent>,
+  summaries: Map<ReplicaId, StepBatch['summary']>,
+): RecordedEvent<ClusterEvent> {
+  if (event.type !== 'steps') return { at, event };
+  const summary = event.batch.summary ?? summaries.get(event.from) ?? null;
+  summaries.set(event.from, summary);
+  return { at, event: { ...event, batch: { ...event.batch, summary } } };
+}
 
 export class ClusterRecord {
   readonly #session: ScreenSession;
@@ -100,12 +120,13 @@ export class ClusterRecord {
     this.#isOn = isOn;
     if (event.type === 'epoch') this.#facts.clear();
     const key = factKeyOf(event);
+    const before = key === null ? undefined : this.#facts.get(key);
     if (key !== null) {
       this.#facts.delete(key);
       this.#facts.set(key, event);
     }
     if (!isOn) return;
-    const text = this.#textOf(event);
+    const text = this.#textOf(withoutSameSummary(event, before));
     this.#pending.push(text);
     this.#pendingCharacters += text.length;
     const isDue = clock.now() - this.#flushedAt >= this.#limits.flushMs;
@@ -117,6 +138,7 @@ export class ClusterRecord {
     await this.#opened;
     const newest = this.#flush() ?? this.#piece;
     const numbers = this.#keptNumbers();
+    const summaries = new Map<ReplicaId, StepBatch['summary']>();
     let before = -1;
     for (const [i, number] of numbers.entries()) {
       const piece = number === newest?.number ? newest : await this.#slot(number).load();
@@ -126,7 +148,8 @@ export class ClusterRecord {
       before = number;
       for (const [k, part] of parts.entries()) {
         const isAfterGap = k === 0 && !isJoined && number > 0;
-        yield { events: unpack(part), isAfterGap, share: (i + k / parts.length) / numbers.length };
+        const events = unpack(part).map((one) => withSummary(one, summaries));
+        yield { events, isAfterGap, share: (i + k / parts.length) / numbers.length };
       }
     }
   }
@@ -183,7 +206,7 @@ export class ClusterRecord {
     });
   }
 
-  #textOf(event: ClusterEvent): string {
+  #textOf(event: object): string {
     return JSON.stringify({ at: this.#session.clock.wallClock(), event });
   }
 

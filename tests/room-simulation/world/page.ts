@@ -1,4 +1,5 @@
 /** One load of a page in a simulated browser: the {@link MemberPlatform} that the real code of a room runs on. */
+import { gzipSync } from 'node:zlib';
 import type { WebRtcDriver } from '#runtime/mesh/webrtc/channel-attempt.ts';
 import type { Platform, TabEvent } from '#runtime/platform/platform.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
@@ -61,6 +62,7 @@ export class SimulatedPage {
         this.#listeners.add(listener);
         return () => this.#listeners.delete(listener);
       },
+      gzip: (text) => Promise.resolve(gzipSync(Buffer.concat(text), { level: 1 })),
       persistStorage: () => Promise.resolve(false),
       startWorker: (program) =>
         startWorker(thread, program, browser.code, (own) => this.#platformOf(own)),

@@ -1,5 +1,6 @@
 /** The bound of a seat's record, and what it keeps across the end of a page. */
 import { randomBytes } from 'node:crypto';
+import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { ClusterRecord } from '#runtime/cluster/cluster-record.ts';
 
@@ -17,6 +18,7 @@ function browser() {
   };
   const platform = {
     tabStorage: { get: (key) => tab.get(key), set: (key, text) => tab.set(key, text) },
+    gzip: async (text) => gzipSync(Buffer.concat(text)),
     onTabEvent: (listener) => (state.emit = listener),
   };
   const clock = { now: () => state.now, wallClock: () => state.now };
@@ -27,9 +29,10 @@ function browser() {
     record.add({ type: 'epoch' });
     return record;
   }
-  const note = (record, text) => {
+  const note = async (record, text) => {
     state.now += 60;
     record.add({ type: 'notice', text });
+    await new Promise((resolve) => setImmediate(resolve));
   };
   return { disk, state, open, note };
 }
@@ -49,7 +52,7 @@ test('a full record drops its oldest events, and still begins with the facts tha
   const record = await open();
   record.add({ type: 'partition' });
   const texts = Array.from({ length: 200 }, () => randomBytes(100).toString('hex'));
-  for (const text of texts) note(record, text);
+  for (const text of texts) await note(record, text);
   const [gap, epoch, partition, ...kept] = await contentOf(record);
   expect([gap, epoch, partition]).toEqual(['gap', 'epoch', 'partition']);
   expect(kept.length).toBeGreaterThan(15);
@@ -63,7 +66,7 @@ test('a summary that does not change is read with every batch, also after its fi
   for (let i = 0; i < 100; i++) {
     const summary = { term: i < 95 ? 1 : 2 };
     record.add({ type: 'steps', from: 'ben', batch: { summary, events: [] } });
-    note(record, randomBytes(100).toString('hex'));
+    await note(record, randomBytes(100).toString('hex'));
   }
   const terms = [];
   for await (const { events } of record.read())
@@ -73,31 +76,33 @@ test('a summary that does not change is read with every batch, also after its fi
 
 test('a reload loses nothing, although its last write to the disk does not end', async () => {
   const { state, open, note } = browser();
-  note(await open(), 'before');
+  await note(await open(), 'before');
   state.isWriting = false;
+  state.emit({ type: 'hidden' });
   state.emit({ type: 'pagehide' });
+  await new Promise((resolve) => setImmediate(resolve));
   state.isWriting = true;
   const record = await open();
-  note(record, 'after');
+  await note(record, 'after');
   expect(await contentOf(record)).toEqual(['epoch', 'before', 'gap', 'epoch', 'after']);
 });
 
 test('a tab that is killed loses only what came after its last write', async () => {
   const { open, note } = browser();
   const killed = await open();
-  for (const text of ['one', 'two', 'three']) note(killed, text);
+  for (const text of ['one', 'two', 'three']) await note(killed, text);
   expect(await contentOf(await open())).toEqual(['epoch', 'one', 'two', 'gap', 'epoch']);
 });
 
 test('switching the recording off deletes the record', async () => {
   const { disk, state, open, note } = browser();
   const record = await open();
-  for (const text of ['one', 'two', 'three']) note(record, text);
+  for (const text of ['one', 'two', 'three']) await note(record, text);
   state.recorded = false;
-  note(record, 'unrecorded');
+  await note(record, 'unrecorded');
   expect(await contentOf(record)).toEqual([]);
   expect([...disk.values()].filter((value) => value?.parts)).toEqual([]);
   state.recorded = true;
-  note(record, 'again');
+  await note(record, 'again');
   expect(await contentOf(record)).toEqual(['gap', 'epoch', 'again']);
 });

@@ -11,7 +11,7 @@ import { replaySavedRun } from '#runtime/replay/replay.ts';
 import { replayReportOf, type ReplayReport } from '#runtime/replay/report.ts';
 import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { gzip, encodeJsonLine } from '#runtime/room/recording/gzip-lines.ts';
+import { encodeJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { ReplicaRecorder } from '#runtime/tab/replica/recorder.ts';
 import { loadSandbox } from '#runtime/sandbox/sandbox.ts';
 import { makeLiar } from '#runtime/tab/replica/make-liar.ts';
@@ -28,6 +28,7 @@ import {
 import { changeCore } from '../../formats/releases.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
+import { gzip } from '#runtime/platform/gzip.ts';
 
 async function play(file: Bytes): Promise<ReplayReport | string> {
   const outcome = await replaySavedRun(file, () => undefined);

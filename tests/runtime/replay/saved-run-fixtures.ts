@@ -7,7 +7,7 @@ import type {
   SavedRunHeader,
 } from '#runtime/room/recording/saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { gzip, concatChunks, encodeJsonLine } from '#runtime/room/recording/gzip-lines.ts';
+import { concatChunks, encodeJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import {
   recordIncarnations,
@@ -15,6 +15,7 @@ import {
   type RecordedRunOptions,
 } from '../../protocols/fixtures/recordings.ts';
 import { memberOfClient } from '#runtime/simulator/client-members.ts';
+import { gzip } from '#runtime/platform/gzip.ts';
 
 export const testCodeVersion = '0123456789abcdef';
 export const testSavedRunHeader: SavedRunHeader = {

@@ -9,11 +9,12 @@ import { recordingChunkBytesMax } from '#runtime/room/recording/recording-store.
 import { RecordingExchange } from '#runtime/room/recording/recording-exchange.ts';
 import { buildSavedRun, type SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { gzip, toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
+import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import type { RecordedIncarnation } from '../../protocols/fixtures/recordings.ts';
 import { genesisOf, recordLikeTabs } from '../replay/saved-run-fixtures.ts';
+import { gzip } from '#runtime/platform/gzip.ts';
 
 export const gzipText = (text: string): Promise<Bytes> => gzip([new TextEncoder().encode(text)]);
 

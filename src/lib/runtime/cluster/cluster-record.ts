@@ -3,11 +3,10 @@
  * of compressed pieces: a new one replaces the oldest. Each piece also restates the facts that held at its start, so a
  * record can begin at any piece.
  */
-import { gunzipSync, gzipSync, strFromU8, strToU8 } from 'fflate';
+import { gunzipSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { isSame } from '#protocols/shared/kit/same.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import {
@@ -21,12 +20,12 @@ import type { RecordedEvent } from './record-format.ts';
 /** New events are compressed at the latest when they have so many characters. */
 const pendingCharactersMax = 262_144;
 
-/** `restated` and each of `parts` is a JSON array of recorded events, compressed and in base64. */
+/** Each of `parts` is a JSON array of recorded events: at first in plain, then compressed and in base64. */
 const pieceSchema = v.object({
   number: integerSchema,
   /** Whether the events go on from the piece before. A reload, for example, lies between two pieces. */
   isContinued: v.boolean(),
-  restated: v.string(),
+  /** The first part restates the facts that held when the piece began. */
   parts: v.array(v.string()),
 });
 type Piece = v.InferOutput<typeof pieceSchema>;
@@ -41,20 +40,14 @@ export interface RecordPart {
   readonly share: number;
 }
 
-const pack = (events: readonly string[]): string =>
-  btoa(strFromU8(gzipSync(strToU8(`[${events.join()}]`), { level: 1, mtime: 0 }), true));
+const isPlain = (part: string): boolean => part.startsWith('[');
 
-const unpack = (text: string): RecordPart['events'] =>
-  JSON.parse(strFromU8(gunzipSync(strToU8(atob(text), true)))) as RecordPart['events'];
-
-/** Most batches have only heartbeats. Their summary is most of their size, so it is stored only when it has changed. */
-function withoutSameSummary(event: ClusterEvent, before: ClusterEvent | undefined): object {
-  if (event.type !== 'steps' || before?.type !== 'steps') return event;
-  const { summary, ...batch } = event.batch;
-  return isSame(summary, before.batch.summary) ? { ...event, batch } : event;
+function eventsIn(part: string): RecordPart['events'] {
+  const text = isPlain(part) ? part : strFromU8(gunzipSync(strToU8(atob(part), true)));
+  return JSON.parse(text) as RecordPart['events'];
 }
 
-/** Undoes {@link withoutSameSummary}, and keeps `summaries` up to date with each seat's last one. */
+/** Gives a batch without a summary its seat's last one, and keeps `summaries` up to date. */
 function withSummary(
   { at, event }: RecordedEvent<ClusterEvent>,
   summaries: Map<ReplicaId, StepBatch['summary']>,
@@ -80,12 +73,15 @@ export class ClusterRecord {
   /** The number of the newest piece, or -1; `null` until the disk has answered. */
   #number: number | null = null;
   #piece: Piece | null = null;
+  /** Whether the next events begin a new piece. */
+  #isPieceFull = false;
+  /** The JSON of each seat's last stored summary. */
+  readonly #summaries = new Map<ReplicaId, string>();
   /** The facts at the start of the next piece, and the events that are not in a piece yet, as JSON. */
   #restated: readonly string[] = [];
   #pending: string[] = [];
   #pendingCharacters = 0;
   #flushedAt: number;
-  #isContinued = false;
   #isOn = true;
 
   constructor(
@@ -102,8 +98,8 @@ export class ClusterRecord {
     this.#opened = this.#open();
     this.#stopListening = platform.onTabEvent(({ type }) => {
       if (type !== 'hidden' && type !== 'pagehide') return;
-      const piece = this.#flush();
-      if (piece && type === 'pagehide') this.#unwritten.save(piece);
+      this.#flush();
+      if (type === 'pagehide') this.#unwritten.save(this.#piece);
     });
   }
 
@@ -118,15 +114,17 @@ export class ClusterRecord {
     if (isOn && !this.#isOn) this.#restate();
     if (!isOn && this.#isOn) this.#erase();
     this.#isOn = isOn;
-    if (event.type === 'epoch') this.#facts.clear();
+    if (event.type === 'epoch') {
+      this.#facts.clear();
+      this.#summaries.clear();
+    }
     const key = factKeyOf(event);
-    const before = key === null ? undefined : this.#facts.get(key);
     if (key !== null) {
       this.#facts.delete(key);
       this.#facts.set(key, event);
     }
     if (!isOn) return;
-    const text = this.#textOf(withoutSameSummary(event, before));
+    const text = this.#textOf(event.type === 'steps' ? this.#shortened(event) : event);
     this.#pending.push(text);
     this.#pendingCharacters += text.length;
     const isDue = clock.now() - this.#flushedAt >= this.#limits.flushMs;
@@ -136,7 +134,8 @@ export class ClusterRecord {
   /** Yields all that is kept up to now, oldest first. */
   async *read(): AsyncGenerator<RecordPart> {
     await this.#opened;
-    const newest = this.#flush() ?? this.#piece;
+    this.#flush();
+    const newest = this.#piece;
     const numbers = this.#keptNumbers();
     const summaries = new Map<ReplicaId, StepBatch['summary']>();
     let before = -1;
@@ -144,11 +143,11 @@ export class ClusterRecord {
       const piece = number === newest?.number ? newest : await this.#slot(number).load();
       if (piece?.number !== number) continue;
       const isJoined = number === before + 1 && piece.isContinued;
-      const parts = isJoined ? piece.parts : [piece.restated, ...piece.parts];
+      const parts = piece.parts.slice(isJoined ? 1 : 0);
       before = number;
       for (const [k, part] of parts.entries()) {
         const isAfterGap = k === 0 && !isJoined && number > 0;
-        const events = unpack(part).map((one) => withSummary(one, summaries));
+        const events = eventsIn(part).map((one) => withSummary(one, summaries));
         yield { events, isAfterGap, share: (i + k / parts.length) / numbers.length };
       }
     }
@@ -156,35 +155,47 @@ export class ClusterRecord {
 
   async #open(): Promise<void> {
     const unwritten = this.#unwritten.load();
-    if (unwritten) void this.#slot(unwritten.number).save(unwritten);
     this.#unwritten.save(null);
+    if (unwritten) await this.#write(unwritten);
     this.#number = Math.max((await this.#last.load()) ?? -1, unwritten?.number ?? -1);
-    if (unwritten) void this.#last.save(this.#number);
   }
 
-  /** Moves the pending events to the newest piece, and returns that piece; `null` if there were none. */
-  #flush(): Piece | null {
-    if (this.#number === null || this.#pending.length === 0) return null;
-    if (!this.#piece) void this.#last.save(++this.#number);
-    const { restated = pack(this.#restated), parts = [] } = this.#piece ?? {};
-    const piece = {
-      number: this.#number,
-      isContinued: this.#isContinued,
-      restated,
-      parts: [...parts, pack(this.#pending)],
-    };
-    void this.#slot(piece.number).save(piece);
-    this.#piece = piece;
+  /** Most batches have only heartbeats. Their summary is most of their size, so it is stored only when it has changed. */
+  #shortened(event: Extract<ClusterEvent, { type: 'steps' }>): object {
+    const { summary, ...batch } = event.batch;
+    const text = JSON.stringify(summary);
+    if (text === this.#summaries.get(event.from)) return { ...event, batch };
+    this.#summaries.set(event.from, text);
+    return event;
+  }
+
+  /** Moves the pending events to the newest piece, and begins to write it. */
+  #flush(): void {
+    if (this.#number === null || this.#pending.length === 0) return;
+    if (!this.#piece || this.#isPieceFull) {
+      const isContinued = this.#piece !== null;
+      this.#piece = { number: ++this.#number, isContinued, parts: [`[${this.#restated.join()}]`] };
+      void this.#last.save(this.#number);
+    }
+    const { parts } = this.#piece;
+    // Base64 has four characters for three bytes.
+    const bytes = 0.75 * parts.reduce((sum, part) => sum + (isPlain(part) ? 0 : part.length), 0);
+    this.#isPieceFull = bytes >= this.#limits.pieceBytes;
+    if (this.#isPieceFull) this.#restate();
+    parts.push(`[${this.#pending.join()}]`);
     this.#pending = [];
     this.#pendingCharacters = 0;
     this.#flushedAt = this.#session.clock.now();
-    // Base64 has four characters for three bytes.
-    if (3 * piece.parts.reduce((sum, { length }) => sum + length, 0) < 4 * this.#limits.pieceBytes)
-      return piece;
-    this.#piece = null;
-    this.#isContinued = true;
-    this.#restate();
-    return piece;
+    void this.#write(this.#piece);
+  }
+
+  /** Compresses the plain parts of `piece` in place, and saves it. */
+  async #write(piece: Piece): Promise<void> {
+    for (const [i, part] of piece.parts.entries()) {
+      if (!isPlain(part)) continue;
+      piece.parts[i] = btoa(strFromU8(await this.#session.platform.gzip([strToU8(part)]), true));
+    }
+    if (this.#isOn) await this.#slot(piece.number).save(piece);
   }
 
   #restate(): void {
@@ -200,7 +211,7 @@ export class ClusterRecord {
     this.#piece = null;
     this.#pending = [];
     this.#pendingCharacters = 0;
-    this.#isContinued = false;
+    this.#summaries.clear();
     void this.#opened.then(() => {
       for (const number of this.#keptNumbers()) void this.#slot(number).save(null);
     });

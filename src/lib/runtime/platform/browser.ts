@@ -9,6 +9,7 @@ import {
 import { fetchCode, prefetchCode } from '#runtime/version/prefetch.ts';
 import { browserThreadPlatform } from './browser-thread.ts';
 import type { PagePlatform, Socket, SocketEvents, TabEvent } from './platform.ts';
+import { gzip } from './gzip.ts';
 
 /** Parts of `navigator` that an insecure context or some browsers lack, whatever the DOM types say. */
 interface OptionalParts {
@@ -37,6 +38,7 @@ export const browserPagePlatform: PagePlatform = {
   isHidden: () => document.hidden,
   isOnline: () => navigator.onLine,
   onTabEvent,
+  gzip,
   persistStorage: () => askStorage((storage) => storage.persist()),
 };
 

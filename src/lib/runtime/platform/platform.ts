@@ -97,6 +97,8 @@ export interface PagePlatform extends Platform {
   onTabEvent(listener: (event: TabEvent) => void): () => void;
   /** Asks the browser not to clear the storage when it runs short of space. Resolves to whether it agrees. */
   persistStorage(): Promise<boolean>;
+  /** Compresses the pieces of a text into one gzip file. */
+  gzip(text: Uint8Array<ArrayBuffer>[]): Promise<Uint8Array<ArrayBuffer>>;
 }
 
 export type WorkerHandle = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;

@@ -8,7 +8,7 @@ import { replayingSandbox } from '#runtime/replay/recorded-sandbox.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import { Anonymizer } from '#runtime/room/recording/anonymizer.ts';
 import type { IncarnationHeader } from '#runtime/room/recording/saved-run-format.ts';
-import { gzip, concatChunks, encodeJsonLine } from '#runtime/room/recording/gzip-lines.ts';
+import { concatChunks, encodeJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { ruleBreachesOf } from '#ui/cluster/protocols/own/rule-breaches.ts';
 import { setupFromSavedRun } from '#ui/screens/saved-run/continue-run.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
@@ -17,6 +17,7 @@ import { testCodeVersion, testSavedRunHeader } from '../../replay/saved-run-fixt
 import { numberedMemberId } from '../guard/guard-fixture.ts';
 import { StudentFileCluster } from './student-file-cluster.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
+import { gzip } from '#runtime/platform/gzip.ts';
 
 /** It leads from its start. */
 const wrong = sampleSource.replace(/^waitForLeader\(\);/m, "role = 'leader';");

@@ -16,18 +16,6 @@ export async function concatChunks(chunks: Bytes[]): Promise<Bytes> {
   return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }
 
-export async function gzip(text: Bytes[]): Promise<Bytes> {
-  // Use a stream and not a Blob: creating a Blob would make the page wait for the browser's main process.
-  const plain = new ReadableStream<BufferSource>({
-    start(stream) {
-      for (const piece of text) stream.enqueue(piece);
-      stream.close();
-    },
-  });
-  const packed = new Response(plain.pipeThrough(new CompressionStream('gzip')));
-  return new Uint8Array(await packed.arrayBuffer());
-}
-
 export interface LineBatch {
   /** The lines that end in this slice. */
   readonly lines: readonly string[];

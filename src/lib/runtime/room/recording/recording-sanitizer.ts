@@ -14,7 +14,8 @@ import {
   type SavedRunLine,
 } from './saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { gzip, readGzipLines, toJsonLine } from './gzip-lines.ts';
+import { readGzipLines, toJsonLine } from './gzip-lines.ts';
+import { gzip } from '#runtime/platform/gzip.ts';
 
 /** How many characters of text are compressed into one chunk. */
 const pieceCharacters = 262_144;

@@ -8,8 +8,9 @@
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { RecordingEndReason, IncarnationHeader } from './saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { gzip, toJsonLine } from './gzip-lines.ts';
+import { toJsonLine } from './gzip-lines.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
+import { gzip } from '#runtime/platform/gzip.ts';
 
 /** Space for the recordings of one replica in its page, in bytes. */
 export const recordedBytesMax = inputBudgets.recording.bytesMax;

@@ -12,7 +12,8 @@ import { describeRecordGaps, type SavedRunHeader, type SavedRunLine } from './sa
 import type { ReceivedRecordings } from './recording-exchange.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
-import { gzip, concatChunks, encodeJsonLine, toJsonLine } from './gzip-lines.ts';
+import { concatChunks, encodeJsonLine, toJsonLine } from './gzip-lines.ts';
+import { gzip } from '#runtime/platform/gzip.ts';
 
 export interface SaveRunProgress {
   readonly step: 'asking' | 'writing' | 'checking';

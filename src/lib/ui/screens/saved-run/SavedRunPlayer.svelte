@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
+  import { isAwaitingFirstReport } from '#runtime/cluster/seat-view.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import MenuGroup from '#ui/base/kit/overlays/MenuGroup.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
@@ -14,7 +15,7 @@
   import EventList from '#ui/cluster/stage/EventList.svelte';
   import Legend from '#ui/cluster/stage/legend/Legend.svelte';
   import Ring from '#ui/cluster/stage/ring/Ring.svelte';
-  import type { PastStagePicture } from '#ui/cluster/time/stage-history.ts';
+  import { firstTimeMatching, type PastStagePicture } from '#ui/cluster/time/stage-history.ts';
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
   import ClusterFacts from '#ui/panels/inspector/ClusterFacts.svelte';
@@ -42,7 +43,11 @@
 
   const timeTravel = new TimeTravel({ run: () => run, broadcast: null });
   setTimeTravel(() => timeTravel);
-  onMount(() => timeTravel.show(at - wallClockOf(run, 0)));
+  onMount(() => {
+    // At the very start no replica has reported yet, so there is nothing to see.
+    const heardAt = firstTimeMatching(run, ({ seats }) => !seats.some(isAwaitingFirstReport));
+    timeTravel.show(at > 0 ? at - wallClockOf(run, 0) : (heardAt ?? 0));
+  });
   $effect(() => timeTravel.publish());
   $effect(() => () => {
     timeTravel.close();
@@ -89,7 +94,7 @@
         <div class="what">
           <h1 class="ellipsis">A saved run</h1>
           <ClusterStatus {picture} budget={null}>
-            <li translate="no">{source.code}</li>
+            {#if source.code !== ''}<li translate="no">{source.code}</li>{/if}
             {#if saved.share !== null}
               <li><progress value={saved.share} aria-label="Reading the run"></progress></li>
             {/if}

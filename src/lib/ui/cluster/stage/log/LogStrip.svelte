@@ -35,7 +35,10 @@
       return Math.max(1, Math.floor(cards));
     }),
   );
-  const emptyText = $derived(ui.instances ? ui.terms.emptyLogText : 'No command yet.');
+  const emptyText = $derived.by(() => {
+    if (picture.seats.some((seat) => seat.isUnrecorded)) return 'The logs were not recorded.';
+    return ui.instances ? ui.terms.emptyLogText : 'No command yet.';
+  });
 </script>
 
 <section

@@ -72,7 +72,11 @@ test('the seeds draw every act', () => {
 });
 
 test('the printed plan of a seed plays the same run again, and another seed plays another', async () => {
-  const run = await playFuzzSeed(7, { acts: 6, hasScript: false, hasGroups: false });
+  const run = await playFuzzSeed(7, {
+    acts: bySuiteSize({ quick: 2, full: 6 }),
+    hasScript: false,
+    hasGroups: false,
+  });
   const again = await playFuzzPlan(parseFuzzPlan(formatFuzzPlan(run.plan)));
   const other = await playFuzzPlan({ ...run.plan, seed: 8 });
   expect(again.digest).toBe(run.digest);

@@ -38,6 +38,7 @@ import {
   screenWaitMsMax,
   waitFor,
 } from './helpers/story.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const benIn = (room: SimulatedRoom): Person => present(room.people[1]);
 const actionsOf = ({ screen }: Person) => present(screen).facilitatorActions;
@@ -203,7 +204,7 @@ test('a removed guest is replaced by a bot', () =>
     await expectWithin(room, 5_000, () => seatsOn(ana), 'Ana, Ben, a bot');
   }));
 
-test.each(['raft', 'pbft', 'hotstuff'] as const)(
+test.each(bySuiteSize({ quick: ['pbft'], full: ['raft', 'pbft', 'hotstuff'] }))(
   'under %s, nothing is ordered while no quorum runs, and both screens say why',
   (protocol) =>
     inDemo(

@@ -19,6 +19,7 @@ import {
 } from './helpers/screen.ts';
 import { watchWrite } from './helpers/slow-write.ts';
 import { inLobby, inRoom, plainDevices, waitFor } from './helpers/story.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 const protocols = ['raft', 'pbft'] as const;
 
@@ -85,7 +86,7 @@ describe('a group', () => {
   );
 
   // Under HotStuff, the number of votes differs from write to write.
-  test.each(['raft', 'pbft', 'tendermint', 'multipaxos'] as const)(
+  test.each(bySuiteSize({ quick: ['pbft'], full: ['raft', 'pbft', 'tendermint', 'multipaxos'] }))(
     'of seven under %s plays a write with as many dots as if an inspector were open',
     (protocol) =>
       inGroup(
@@ -107,7 +108,7 @@ describe('a group', () => {
       ),
   );
 
-  test.each([0, 500, 1_000, 1_500])(
+  test.each(bySuiteSize({ quick: [0, 1_500], full: [0, 500, 1_000, 1_500] }))(
     'reports every second again if the leader crashes after %i ms',
     (waitMs) =>
       inGroup('raft', async (room, phones) => {

@@ -88,7 +88,7 @@ function expectTrueFaces(room: SimulatedRoom): Promise<void> {
 /** The ways to tell three others two words: who of them is told the second. */
 const splits = [[0], [1], [2], [0, 1], [0, 2], [1, 2]];
 
-const ways = bySuiteSize({ quick: [[1], [0, 2]], full: splits }).flatMap((split) =>
+const ways = bySuiteSize({ quick: [[0, 2]], full: splits }).flatMap((split) =>
   [true, false].map((leads) => ({ split, leads })),
 );
 
@@ -174,29 +174,31 @@ describe.each(protocolRows(lyingLogs.filter((name) => !staged.includes(name))))(
 );
 
 describe.each(protocolRows(lyingLogs))('%s, after a crash', (protocol) => {
-  test.each([true, false])('the lie has a result, and then rests; the liar leads: %s', (leads) =>
-    inOrderedRoom(
-      { protocol, switches: protocol === 'hotstuff' ? ['steady-leaders'] : [] },
-      async (room) => {
-        const liar = await chooseLiar(room, leads);
-        const others = peopleExcept(room.people, liar);
-        const crashed = present(others.findLast((one) => !isLeading(present(seatOn(one, one)))));
-        performAction(crashed, { type: 'crash' });
-        await expectOnScreens(room, [liar], (one) => seatOn(one, crashed)?.condition, 'crashed');
-        const running = peopleExcept(others, crashed);
-        tell(liar, running.slice(0, 1));
-        await waitFor(room, 30_000, () =>
-          protocolNamed(protocol).signed
-            ? running.every((one) => convictedNamesOn(one).includes(liar.name))
-            : new Set(running.map((one) => lunchOf(room, one))).size === 2,
-        );
-        await room.pass(30_000);
-        const progress = () => running.map((one) => coreOf(room, one).commitIndex);
-        const before = progress();
-        await room.pass(15_000);
-        expect(progress()).toEqual(before);
-      },
-    ),
+  test.each(bySuiteSize({ quick: [false], full: [true, false] }))(
+    'the lie has a result, and then rests; the liar leads: %s',
+    (leads) =>
+      inOrderedRoom(
+        { protocol, switches: protocol === 'hotstuff' ? ['steady-leaders'] : [] },
+        async (room) => {
+          const liar = await chooseLiar(room, leads);
+          const others = peopleExcept(room.people, liar);
+          const crashed = present(others.findLast((one) => !isLeading(present(seatOn(one, one)))));
+          performAction(crashed, { type: 'crash' });
+          await expectOnScreens(room, [liar], (one) => seatOn(one, crashed)?.condition, 'crashed');
+          const running = peopleExcept(others, crashed);
+          tell(liar, running.slice(0, 1));
+          await waitFor(room, 30_000, () =>
+            protocolNamed(protocol).signed
+              ? running.every((one) => convictedNamesOn(one).includes(liar.name))
+              : new Set(running.map((one) => lunchOf(room, one))).size === 2,
+          );
+          await room.pass(30_000);
+          const progress = () => running.map((one) => coreOf(room, one).commitIndex);
+          const before = progress();
+          await room.pass(15_000);
+          expect(progress()).toEqual(before);
+        },
+      ),
   );
 });
 

@@ -368,7 +368,7 @@ describe('a short rest', () => {
       { ...four, protocol },
     );
 
-  test.each(['raft', 'pbft', 'hotstuff'] as const)(
+  test.each(bySuiteSize({ quick: ['pbft'], full: ['raft', 'pbft', 'hotstuff'] }))(
     'under %s, a person’s word stays for ten seconds, also a second one, and a read adds no rest',
     (protocol) =>
       inWritingRoom(async (room, [ana, ben]) => {
@@ -415,7 +415,7 @@ describe('a short rest', () => {
       expect(count).toBeGreaterThanOrEqual(3);
     }));
 
-  test.each(['raft', 'pbft', 'hotstuff'] as const)(
+  test.each(bySuiteSize({ quick: ['pbft'], full: ['raft', 'pbft', 'hotstuff'] }))(
     'under %s, a lie with two words stops the writes for twenty seconds',
     (protocol) =>
       inWritingRoom(async (room, [, ben]) => {

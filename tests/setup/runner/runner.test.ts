@@ -10,6 +10,7 @@ import { testNameOptionFor, parseOptions } from './options.mjs';
 import { formatRunSummary, formatStage } from './report.mjs';
 import { playwrightResult, resultsOfEmptyChoices, vitestResult } from './results.mjs';
 import { stageOf } from './stages.mjs';
+import { isFullSize } from '../suite-size.ts';
 
 test('the check of types finds an import of a deleted component', () => {
   const text = `import A from './+page.svelte'; import B from './B.svelte'; import('#ui/C.svelte');`;
@@ -161,13 +162,16 @@ describe('the end of a run', () => {
   });
 });
 
-test('at most 63 tests need several real tabs, apart from those of the layout', () => {
-  const args = [packageProgram('@playwright/test/cli.js'), 'test', '--list', '--grep=@tabs'];
-  const { stdout } = spawnSync(process.execPath, args, {
-    encoding: 'utf8',
-    env: { ...process.env, SYNOD_TEST_SIZE: 'full' },
+// Listing the tests compiles them all.
+if (isFullSize) {
+  test('at most 63 tests need several real tabs, apart from those of the layout', () => {
+    const args = [packageProgram('@playwright/test/cli.js'), 'test', '--list', '--grep=@tabs'];
+    const { stdout } = spawnSync(process.execPath, args, {
+      encoding: 'utf8',
+      env: { ...process.env, SYNOD_TEST_SIZE: 'full' },
+    });
+    const count = Number(/^Total: (\d+) tests/m.exec(stdout)?.[1]);
+    expect(count, stdout).toBeGreaterThan(0);
+    expect(count).toBeLessThanOrEqual(63);
   });
-  const count = Number(/^Total: (\d+) tests/m.exec(stdout)?.[1]);
-  expect(count, stdout).toBeGreaterThan(0);
-  expect(count).toBeLessThanOrEqual(63);
-});
+}

@@ -70,6 +70,18 @@ test('a partition, a former liar and an epoch are in the file, also from before 
     expect(await check.run()).toBeGreaterThan(10);
   }));
 
+test('the file of a latecomer says that it lacks the beginning', () =>
+  inRoom(async (room, [ana]) => {
+    await storeValue(room, ana, 'lunch', 'soup');
+    room.invite();
+    const late = room.people.at(-1);
+    await waitFor(room, 15_000, () => late.view?.store.total);
+    expect((await saveRun(room, ana)).gaps).toEqual([]);
+    expect((await saveRun(room, late)).gaps).toEqual([
+      expect.stringContaining('beginning is missing'),
+    ]);
+  }));
+
 test('a hidden value is nowhere in the file, and only the epochs that had it lose their recordings', () =>
   inRoom(
     async (room, [ana, ben, cleo]) => {

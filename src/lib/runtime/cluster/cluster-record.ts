@@ -82,6 +82,8 @@ export class ClusterRecord {
   #pending: string[] = [];
   #pendingCharacters = 0;
   #flushedAt: number;
+  /** One write runs at a time, so that no part is compressed twice. */
+  #writing = Promise.resolve();
   #isOn = true;
 
   constructor(
@@ -186,7 +188,8 @@ export class ClusterRecord {
     this.#pending = [];
     this.#pendingCharacters = 0;
     this.#flushedAt = this.#session.clock.now();
-    void this.#write(this.#piece);
+    const piece = this.#piece;
+    this.#writing = this.#writing.then(() => this.#write(piece));
   }
 
   /** Compresses the plain parts of `piece` in place, and saves it. */

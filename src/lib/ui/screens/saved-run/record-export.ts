@@ -14,6 +14,12 @@ import {
 import { HiddenTexts } from './hidden-texts.ts';
 import { RecordAnonymizer } from './record-anonymizer.ts';
 
+/** Whether a tab has come late, if it sees `event` before any other steps. */
+function isAfterBeginning(event: ClusterEvent): boolean {
+  if (event.type === 'epoch') return event.genesis.epoch > 1;
+  return event.type === 'steps' && Boolean(event.batch.summary?.commitIndex);
+}
+
 export class RecordExport implements ExportedRecord {
   readonly gaps: [number, number][] = [];
   readonly omitted = new Set<SavedRunHeader['omitted'][number]>();
@@ -39,13 +45,15 @@ export class RecordExport implements ExportedRecord {
     const anonymous = anonymizer && new RecordAnonymizer(anonymizer, this.#moderation);
     let lastAt: number | null = null;
     let isAfterGap = false;
+    let hasSteps = false;
     for await (const part of this.#record.read()) {
       const lines: object[] = [];
       isAfterGap ||= part.isAfterGap;
       for (const { at, event } of part.events) {
-        const isLate = lastAt === null && event.type === 'epoch' && event.genesis.epoch > 1;
+        const isLate = !hasSteps && isAfterBeginning(event);
+        hasSteps ||= event.type === 'steps';
         if (isAfterGap && lastAt !== null) this.gaps.push([lastAt, at]);
-        else if (isAfterGap || isLate) this.omitted.add('beginning');
+        if ((isAfterGap && lastAt === null) || isLate) this.omitted.add('beginning');
         isAfterGap = false;
         lastAt = at;
         if (!this.#counts(event)) continue;

@@ -68,6 +68,7 @@ async function wordsReceivedFrom(room: SimulatedRoom, liar: Person) {
   for (const text of gunzipText(file).trimEnd().split('\n')) {
     const line = JSON.parse(text) as { type: string; name: string; event?: { from?: string } };
     if (line.type === 'life') name = line.name;
+    if (line.type !== 'step') continue;
     if (name === liar.name || line.event?.from !== sessionOf(liar).id) continue;
     const values = commandsIn(line.event).flatMap((one) => ('value' in one ? one.value : []));
     const word = values.find((value) => words.includes(value));

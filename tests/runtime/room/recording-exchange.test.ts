@@ -14,14 +14,10 @@ import {
   type RecordingMessage,
 } from '#runtime/room/recording/recording-exchange.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import {
-  gzip,
-  encodeJsonLine,
-  readGzipLines,
-  toJsonLine,
-} from '#runtime/room/recording/gzip-lines.ts';
+import { encodeJsonLine, readGzipLines, toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { PlainClock, type Clock } from '#runtime/platform/clock.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
+import { gzip } from '#runtime/platform/gzip.ts';
 
 const ana = r(0);
 const ben = r(1);

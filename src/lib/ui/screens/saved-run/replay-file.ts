@@ -50,6 +50,7 @@ export class RunFile {
     if (file.size > bytesMax)
       throw new OverBudgetError(`The file is larger than ${formatMebibytes(bytesMax)}.`);
     const bytes = new Uint8Array(await file.arrayBuffer());
+    signal.throwIfAborted();
     return new RunFile(await extractSavedRun(bytes, createEventLoopYielder(signal)));
   }
 

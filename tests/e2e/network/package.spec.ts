@@ -90,7 +90,7 @@ const describeFiles = (folder: string): string[] =>
   listFilesUnder(folder).map((file) => `${file} ${statSync(file).mtimeMs}`);
 
 for (const [source, install, tag] of [
-  ['the tarball', installTarball, ['@ci', '@tabs']],
+  ['the tarball', installTarball, ['@tabs']],
   ['a git URL', installFromGit, ['@tabs']],
 ] as const) {
   test(

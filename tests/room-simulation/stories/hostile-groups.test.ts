@@ -16,6 +16,7 @@ import {
 import { sessionOf } from './helpers/screen.ts';
 import { enterWithKeys } from './helpers/scripted-keys.ts';
 import { expectOnScreens, inLobby, plainDevices, waitFor } from './helpers/story.ts';
+import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 
 /** Five guests, of whom the story gets the three of group 1. */
 const inGroup = (
@@ -47,19 +48,23 @@ test('[T1] a phone refuses each order of its first member that a group does not 
       await room.pass(500);
       return victim.policy?.number === terms.number;
     };
-    const otherProtocol = { ...present(roomConfig.genesis).genesis, protocol: 'vr' as const };
     expect(await isFollowed({ frozen: 1 })).toBe(false);
     expect(await isFollowed({ partition: [[id], [victim.id]] })).toBe(false);
     expect(await isFollowed({ presenter: id })).toBe(false);
     expect(await isFollowed({ bots: [{ id: victim.id, tab: id, name: 'Bot 1' }] })).toBe(false);
     expect(await isFollowed({}, { ...policy.door, removed: [victim.id] })).toBe(false);
-    expect(
-      await isFollowed(signGenesis(otherProtocol, signer).then((genesis) => ({ genesis }))),
-    ).toBe(false);
-    const slowPace = { ...present(roomConfig.genesis).genesis, profile: { tripMs: 5_000 } };
-    expect(await isFollowed(signGenesis(slowPace, signer).then((genesis) => ({ genesis })))).toBe(
-      false,
-    );
+    const changes: Partial<Genesis>[] = [
+      { protocol: 'vr' },
+      { profile: { tripMs: 5_000 } },
+      { repeatsLie: true },
+      { autoSwitches: ['pre-vote'] },
+    ];
+    for (const change of changes) {
+      const changed = { ...present(roomConfig.genesis).genesis, ...change };
+      const next = { draft: { ...changed, epoch: changed.epoch + 1 }, bots: [], toHall: [] };
+      const signed = signGenesis(changed, signer).then((genesis) => ({ genesis }));
+      expect([await isFollowed(signed), await isFollowed({ next })]).toEqual([false, false]);
+    }
     expect(await isFollowed({})).toBe(true);
 
     const read = vi.spyOn(victim.recordings.incarnations, 'read');

@@ -62,10 +62,10 @@ export const groupDoor = (members: readonly MemberId[]): Door => ({
 });
 
 /**
- * The config fields that a first member may change: those for epochs and bots, and two that repeat the facilitator's
+ * The config fields that a first member may set: those for epochs and bots, and two that repeat the facilitator's
  * orders. All other fields must keep their initial values.
  */
-const writableFields: readonly string[] = [
+const freeConfigFields = [
   'genesis',
   'next',
   'earlierClusters',
@@ -77,29 +77,49 @@ const writableFields: readonly string[] = [
   'changes',
   'lies',
   'recorded',
-] satisfies (keyof RoomConfig)[];
+] as const satisfies (keyof RoomConfig)[];
+
+/** The fields of a genesis that a first member may set. All others must be as the facilitator has ordered, or absent. */
+const freeGenesisFields = [
+  'version',
+  'room',
+  'epoch',
+  'protocolVersion',
+  'profile',
+  'roster',
+  'founder',
+  'members',
+  'deal',
+  'carried',
+  'createdAt',
+] as const satisfies (keyof Genesis)[];
+
+const without = (fields: readonly string[], all: object): object =>
+  Object.fromEntries(Object.entries(all).filter(([field]) => !fields.includes(field)));
 
 /**
  * Whether a tab accepts this config for its group's room. The group's founder is untrusted: it may only start the
- * assigned protocol and add bots. It cannot freeze, partition, rename, remove, delegate, present a lesson or plant a
- * bug.
+ * assigned protocol and add bots. So this lists what it may set, and a new field is refused until it is listed.
  */
 export function isAllowedInGroup(
   { roomConfig, policy: { door, delegation } }: SignedRoomConfig,
   group: { readonly protocol: RoomProtocolName; readonly members: readonly MemberId[] },
 ): boolean {
-  const fixedPartOf = (config: RoomConfig) =>
-    Object.fromEntries(Object.entries(config).filter(([field]) => !writableFields.includes(field)));
-  const isAsOrdered = (genesis: Genesis | undefined): boolean =>
-    !genesis ||
-    (genesis.roster.length <= groupLimits.seatsMax &&
-      automaticPaces.some((pace) => isSame(pace, genesis.profile)) &&
-      isSame(genesis, { ...genesis, ...groupEpochRules(group.protocol) }));
+  const { room, genesis, next, bots } = roomConfig;
+  const ordered = { ...groupEpochRules(group.protocol), autoSwitches: [] };
+  const isAsOrdered = (one: Genesis): boolean =>
+    one.roster.length <= groupLimits.seatsMax &&
+    automaticPaces.some((pace) => isSame(pace, one.profile)) &&
+    isSame(without(freeGenesisFields, one), ordered);
   return (
-    isSame(fixedPartOf(roomConfig), fixedPartOf(initialRoomConfig(roomConfig.room))) &&
-    isAsOrdered(roomConfig.genesis?.genesis) &&
-    isAsOrdered(roomConfig.next?.draft) &&
-    roomConfig.bots.every(({ id }) => !group.members.includes(id)) &&
+    isSame(
+      without(freeConfigFields, roomConfig),
+      without(freeConfigFields, initialRoomConfig(room)),
+    ) &&
+    (!genesis || isAsOrdered(genesis.genesis)) &&
+    (!next ||
+      (isAsOrdered(next.draft) && isSame(without(['draft', 'bots'], next), { toHall: [] }))) &&
+    bots.every(({ id }) => !group.members.includes(id)) &&
     delegation.deputies.length === 0 &&
     (isSame(door, initialOpenDoor) || isSame(door, groupDoor(door.admitted)))
   );

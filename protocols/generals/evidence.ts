@@ -22,6 +22,7 @@ const conflictingOrders: EvidenceKind<OrderStatement> = {
 const orderSubject = (instance: number, order: OrderStatement['order']) => ({
   place: `instance ${instance}`,
   digest: orderName(order),
+  batch: { label: orderName(order) },
 });
 
 export const accountability: Accountability<OrderStatement> = {
@@ -41,7 +42,6 @@ export const accountability: Accountability<OrderStatement> = {
         ? []
         : {
             ...orderSubject(instance, order),
-            batch: { label: orderName(order) },
             isReceived: path.length === 1,
           },
     );

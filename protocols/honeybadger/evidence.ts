@@ -8,10 +8,12 @@ import type { Accountability, EvidenceKind } from '#protocols/shared/kit/evidenc
 import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import { decryptionShareSchema } from '#protocols/shared/kit/signatures/threshold.ts';
 import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
-import { checkpointSchema } from '#protocols/shared/slots/messages.ts';
+import { batchContents, checkpointSchema } from '#protocols/shared/slots/messages.ts';
 import {
   broadcastSchema,
+  isEncrypted,
   proposalIdOf,
+  type Payload,
   type BadgerStatement,
   type BroadcastStatement,
   type ProposalId,
@@ -78,7 +80,7 @@ export const accountability: Accountability<BadgerStatement> = {
   subjectOf(body) {
     if (!isBroadcastStatement(body)) return null;
     const act = body.kind === 'VAL' ? 'proposal' : 'vote';
-    return { act, place: batchLabel(body), digest: shortDigest(body.digest) };
+    return { act, place: batchLabel(body), digest: body.digest };
   },
   describeBody(body) {
     if (body.kind !== 'AUX' && body.kind !== 'CONF' && body.kind !== 'DECIDED') return null;
@@ -86,6 +88,11 @@ export const accountability: Accountability<BadgerStatement> = {
     const votes = values.map((value) => (value ? 'yes' : 'no')).join(' and ');
     const roundText = body.kind === 'DECIDED' ? '' : `, in round ${body.round}`;
     return `${votes} to ${batchLabel(proposalIdOf(body.instance))}${roundText}`;
+  },
+  contents: {
+    ...batchContents,
+    contentIn: ({ payload }: { readonly payload?: Payload }) =>
+      payload === undefined || isEncrypted(payload) ? null : payload,
   },
   proposalsIn(summary) {
     const { n, proposals } = detailOf(summary) ?? { n: 0, proposals: [] };

@@ -20,6 +20,8 @@ import {
   signedSchema,
 } from '#protocols/shared/kit/signatures/signed.ts';
 import {
+  type Block,
+  blockSchema,
   type HotStuffStatement,
   proposalSchema,
   timeoutSchema,
@@ -33,6 +35,7 @@ import {
   tallyKey,
   commitProofOf,
   conflictOf,
+  digestOf,
   type Votes,
   firstVoteOf,
   certificateProblem,
@@ -40,6 +43,7 @@ import {
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { treeOf } from './summary.ts';
 import { shortDigest as short } from '#protocols/shared/kit/encoding/digest.ts';
+import type { ProposalContents } from '#protocols/shared/kit/evidence/proposal-contents.ts';
 
 // The kinds of evidence, each with the reason why no honest replica can produce it. E numbers are those of
 // `../shared/byzantine/README.md`. Silence, slowness, order and unsigned messages never convict. A vote and a timeout of one
@@ -224,6 +228,15 @@ const statementSchema: v.GenericSchema<unknown, Signed<HotStuffStatement>> = v.u
   aggregateSignedSchema(voteSchema),
 ]);
 
+const blockContents: ProposalContents<Block> = {
+  schema: blockSchema,
+  contentIn: ({ block }: { readonly block?: Block | string }) =>
+    typeof block === 'object' ? block : null,
+  digestOf: (block, voters) =>
+    digestOf(block, { voterIndex: new Map(voters.map((id, index) => [id, index])) }),
+  batchOf: ({ batch }) => batch,
+};
+
 /** The accountability of the variant whose commit rule is `chain`. */
 export function accountabilityOf(chain: CommitRule): Accountability<HotStuffStatement> {
   const kinds = [
@@ -243,12 +256,13 @@ export function accountabilityOf(chain: CommitRule): Accountability<HotStuffStat
       if (body.kind === 'TIMEOUT') return null;
       const act = body.kind === 'VOTE' ? 'vote' : 'proposal';
       const position = { field: 'term', value: body.view } as const;
-      return { act, place: `view ${body.view}`, digest: short(body.block), position };
+      return { act, place: `view ${body.view}`, digest: body.block, position };
     },
     proposalsIn: (summary) =>
       (treeOf(summary)?.blocks ?? []).map(({ view, digest, batch, heard = false }) => {
         return { place: `view ${view}`, digest, batch, isReceived: heard };
       }),
+    contents: blockContents,
     createWatch: (verification) => new StatementWatch(watchRulesOf(kinds), verification),
     decisionKeyOf: (body) => (body.kind === 'VOTE' ? tallyKey(body) : null),
     certificatesFor: (certificates, slot) => commitProofOf(chain, certificates, slot),

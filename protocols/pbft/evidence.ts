@@ -29,7 +29,7 @@ import {
   type ViewChange,
   viewChangeSchema,
 } from './messages.ts';
-import { checkpointSchema } from '#protocols/shared/slots/messages.ts';
+import { batchContents, checkpointSchema } from '#protocols/shared/slots/messages.ts';
 import { reasonToRefuseNewView, reasonToRefuseViewChange } from './rules.ts';
 import { primaryOf, settingOf } from './setting.ts';
 import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
@@ -314,13 +314,14 @@ export const pbftAccountability: Accountability<PbftStatement> = {
     if (!isSlotStatement(body)) return null;
     const act = body.kind === 'PRE-PREPARE' ? 'proposal' : 'vote';
     const position = { field: 'index', value: body.n } as const;
-    return { act, place: slotLabel(body), digest: short(body.digest), position };
+    return { act, place: slotLabel(body), digest: body.digest, position };
   },
   proposalsIn: (summary) =>
     (detailOf(summary)?.slots ?? []).flatMap((slot) => {
       const { digest, batch, missing, prePrepared: isReceived } = slot;
       return digest === '' || missing ? [] : { place: slotLabel(slot), digest, batch, isReceived };
     }),
+  contents: batchContents,
   createWatch: (verification) => new StatementWatch(watchRules, verification),
   decisionKeyOf: (body) =>
     body.kind === 'COMMIT' ? `${body.view} ${body.n} ${body.digest}` : null,

@@ -16,7 +16,7 @@ import {
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import { doubleCheckpoint } from '#protocols/shared/slots/evidence.ts';
-import { checkpointSchema } from '#protocols/shared/slots/messages.ts';
+import { batchContents, checkpointSchema } from '#protocols/shared/slots/messages.ts';
 import {
   type RoundStatement,
   type Precommit,
@@ -295,13 +295,14 @@ export const tendermintAccountability: Accountability<TendermintStatement> = {
     if (body.kind === 'CHECKPOINT' || body.digest === null) return null;
     const act = body.kind === 'PROPOSAL' ? 'proposal' : 'vote';
     const position = { field: 'index', value: body.height } as const;
-    return { act, place: roundLabel(body), digest: shortDigest(body.digest), position };
+    return { act, place: roundLabel(body), digest: body.digest, position };
   },
   describeBody: (body) =>
     body.kind !== 'CHECKPOINT' && body.digest === null
       ? `for nothing (nil) in ${roundLabel(body)}`
       : null,
   proposalsIn: (summary) => (detailOf(summary)?.heights ?? []).flatMap(proposalsOfHeight),
+  contents: batchContents,
   createWatch: (verification) => new StatementWatch(watchRules, verification),
   decisionKeyOf: (body) =>
     body.kind === 'PRECOMMIT' && body.digest !== null

@@ -10,9 +10,17 @@ import {
 } from '#protocols/shared/kit/requests/signed-batch.ts';
 import { type Signed, signedSchema } from '#protocols/shared/kit/signatures/signed.ts';
 import { type Probe, probeSchema } from '#protocols/shared/kit/probes.ts';
+import type { ProposalContents } from '#protocols/shared/kit/evidence/proposal-contents.ts';
 
 /** The digest of a batch. It does not cover the clients' signatures. */
 export const digestOf: (batch: Batch) => string = taggedHasher('synod/pbft/batch/5', writeBatch);
+
+export const batchContents: ProposalContents<Batch> = {
+  schema: batchSchema,
+  contentIn: (message: { readonly batch?: Batch }) => message.batch ?? null,
+  digestOf,
+  batchOf: (batch) => batch,
+};
 
 /** ⟨CHECKPOINT, n, d, i⟩: the state after slot `n`, client table included (§4.3). */
 export interface Checkpoint {

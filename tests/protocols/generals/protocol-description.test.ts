@@ -229,8 +229,8 @@ describe('[E1] evidence', () => {
     expect(
       ['0', '01'].map((path) => accountability.subjectOf(lastOf(signedOrder(path)).body)),
     ).toEqual([
-      { ...name, act: 'proposal' },
-      { ...name, act: 'vote' },
+      { ...name, act: 'proposal', batch: { label: 'attack' } },
+      { ...name, act: 'vote', batch: { label: 'attack' } },
     ]);
     const bench = new GeneralsTestBench();
     bench.receiveOrder('0');

@@ -165,7 +165,7 @@ describe('evidence', () => {
     ],
     [{ kind: 'DECIDED', ...round, value: 1 }, null, 'yes to batch 2 of slot 3'],
   ])('statement %# is named', (body, act, words) => {
-    const subject = act && { act, place: 'batch 2 of slot 3', digest: short('aa') };
+    const subject = act && { act, place: 'batch 2 of slot 3', digest: digestOfPayload('aa') };
     expect([accountability.subjectOf(body), accountability.describeBody?.(body)]).toEqual([
       subject,
       words,

@@ -99,7 +99,7 @@ test.each<[string, string, Part[]]>([
 
 test('proposals and votes have a subject, only votes decide, and no statement holds another', () => {
   const bodies = [proposal(2, 'a'), vote(2, 'a'), timeout(2)];
-  const subject = { place: 'view 2', digest: a, position: { field: 'term', value: 2 } };
+  const subject = { place: 'view 2', digest: digest('a'), position: { field: 'term', value: 2 } };
   expect(bodies.map(accountability.subjectOf)).toEqual([
     { act: 'proposal', ...subject },
     { act: 'vote', ...subject },

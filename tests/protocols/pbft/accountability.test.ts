@@ -134,7 +134,11 @@ test('a NEW-VIEW holds its view changes with their certificates, and its proposa
 
 test('proposals and votes have a subject, and only COMMITs decide', () => {
   const bodies = [prePrepare(2, 1, 'a'), commit(2, 1, 'a'), checkpoint(1, 'a'), viewChange(1)];
-  const subject = { place: 'slot 1 in view 2', digest: a, position: { field: 'index', value: 1 } };
+  const subject = {
+    place: 'slot 1 in view 2',
+    digest: digest('a'),
+    position: { field: 'index', value: 1 },
+  };
   expect(bodies.map(accountability.subjectOf)).toEqual([
     { act: 'proposal', ...subject },
     { act: 'vote', ...subject },

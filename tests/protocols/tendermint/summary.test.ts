@@ -232,7 +232,7 @@ describe('statements', () => {
   test('a proposal and a vote for a value have a subject', () => {
     const subject = {
       place: 'height 1, round 2',
-      digest: short(A),
+      digest: digestOf(A),
       position: { field: 'index', value: 1 },
     };
     const acts = ['proposal', 'vote', 'vote'].map((act) => ({ act, ...subject }));

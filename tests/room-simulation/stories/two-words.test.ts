@@ -1,5 +1,5 @@
 /** A liar chooses two words, and who is told which. Nobody else writes. */
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { LieWords } from '#protocols/shared/checking/behaviour.ts';
 import { commandsIn } from '#runtime/host/message-summary.ts';
@@ -12,7 +12,7 @@ import { startFirstLie } from '../fuzzer/first-lie-check.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, runCommand, sendCommand } from './helpers/actions.ts';
-import { ownLiarViewOn } from './helpers/evidence.ts';
+import { forensicsOn, ownLiarViewOn } from './helpers/evidence.ts';
 import { gunzipText, replayFile, saveRun } from './helpers/saved-run.ts';
 import {
   convictedNamesOn,
@@ -236,6 +236,47 @@ test.each(staged)('%s: new words tell a new lie', (protocol) =>
     await waitFor(room, 15_000, () =>
       room.people.every((one) => words.includes(lunchOf(room, one) ?? '')),
     );
+  }),
+);
+
+/** Makes a person's tab tell screens another word than its replica holds: in its traces, or beside its proofs. */
+function mislabel(forger: Person, where: 'traces' | 'proofs'): void {
+  const forge = (text: string) => text.replaceAll(second, 'forgery');
+  const { traceSender, forensics } = sessionOf(forger);
+  const sendTrace = traceSender.send.bind(traceSender);
+  const items = forensics.gossipItems.bind(forensics);
+  if (where === 'traces') {
+    vi.spyOn(traceSender, 'send').mockImplementation((run, bytes, batch) =>
+      sendTrace(run, new TextEncoder().encode(forge(new TextDecoder().decode(bytes))), batch),
+    );
+  } else {
+    vi.spyOn(forensics, 'gossipItems').mockImplementation(() =>
+      JSON.parse(forge(JSON.stringify(items()))),
+    );
+  }
+}
+
+test.each([
+  { protocol: 'pbft', where: 'traces', shown: `lunch = ${second}` },
+  { protocol: 'pbft', where: 'proofs', shown: 'something else' },
+  ...bySuiteSize({ quick: [], full: ['hotstuff', 'tendermint'] }).map((protocol) => {
+    return { protocol, where: 'traces', shown: `lunch = ${second}` };
+  }),
+])('[T4] $protocol: false $where put no other command into a proof', ({ protocol, where, shown }) =>
+  inOrderedRoom({ protocol }, async (room) => {
+    const liar = await chooseLiar(room, true);
+    const seated = [...room.people];
+    const proofOn = (viewer: Person) =>
+      viewer.view?.forensics?.convictions[0]?.versions.map(({ text }) => text).sort();
+    const proof = [`lunch = ${first}`, shown].sort();
+    const watcher = room.invite();
+    await waitFor(room, 5_000, () => watcher.view?.forensics);
+    for (const one of seated) mislabel(one, where);
+    tell(liar, peopleExcept(seated, liar).slice(0, 1));
+    await room.pass(5_000);
+    expect(proofOn(watcher)).toEqual(proof);
+    // A latecomer gets no trace of the proposal that lost.
+    await expectOnScreens(room, [room.invite()], proofOn, proof);
   }),
 );
 

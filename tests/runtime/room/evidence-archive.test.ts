@@ -50,6 +50,7 @@ function open(statements: readonly Signed[] = [], rules: Accountability = pbftAc
     cluster: clusterIdOf(pbftGenesis),
     rules,
     broadcast: ({ message }) => sent.push(message),
+    wantContents: () => undefined,
     testify: () => Promise.resolve({ slot: null, statements, certificates: [] }),
     convicted: ({ accused }) => convicted.push(accused),
     forked: (fork) => forks.push(fork),

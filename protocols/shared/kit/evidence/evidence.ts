@@ -9,6 +9,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import type { ReplicaSummary, BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Signed, SigningDomain, Statement } from '../signatures/signed.ts';
+import type { ProposalContents } from './proposal-contents.ts';
 
 /** The epoch whose statements are judged. */
 export interface VerificationContext {
@@ -89,7 +90,7 @@ export type DecisionCertificate<S extends Statement = Statement> = readonly Sign
 export interface ProposalName {
   /** The proposal's position as text: `slot 3 in view 0`. */
   readonly place: string;
-  /** The first digits of its digest. */
+  /** Its digest. A summary has only the first digits. */
   readonly digest: string;
 }
 
@@ -107,6 +108,8 @@ export interface StatementSubject extends ProposalName {
   readonly act: 'proposal' | 'vote';
   /** Where the log has the proposal, if it wins. Absent if an entry combines several proposals. */
   readonly position?: LogPosition;
+  /** What is proposed, if the statement itself says it. */
+  readonly batch?: BatchSummary;
 }
 
 /** A proposal whose commands a replica holds. */
@@ -127,6 +130,8 @@ export interface Accountability<S extends Statement = Statement> {
   /** For statements that name no digest: what they say, in a few plain words. */
   describeBody?(body: S): string | null;
   proposalsIn(summary: ReplicaSummary): readonly HeldProposal[];
+  /** Absent if no statement names a digest. */
+  readonly contents?: ProposalContents;
   createWatch(verification: VerificationContext): EvidenceWatch<S>;
   /** A key for the decision that this vote supports, equal for all matching votes; `null` if it is not a final vote. */
   decisionKeyOf(body: S): string | null;

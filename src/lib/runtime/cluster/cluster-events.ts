@@ -17,6 +17,7 @@ import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { FaultDeclaration, MachineReport } from '#runtime/room/messages.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import type { ObservedReplica, SeatTab } from './seat-tracker.ts';
+import type { ProvedProposal } from '#runtime/room/accountability/proved-contents.ts';
 
 /** A trace batch. In a saved run, `summary` is `null` where the replica's state was not recorded. */
 export type StepBatch = Omit<TraceBatch<unknown>, 'summary'> & {
@@ -84,6 +85,8 @@ export type ClusterEvent =
     }
   /** A verified fork. It comes again when more is known. */
   | { readonly type: 'forked'; readonly fork: ProvedFork }
+  /** The commands behind a digest in a proof. The observer has hashed them. */
+  | ({ readonly type: 'proposal' } & ProvedProposal)
   /** `replica` claims another decision of `slot` than the observer's replica, and has not shown votes for it. */
   | { readonly type: 'doubt'; readonly replica: ReplicaId; readonly slot: number }
   /** The observer's client sends a command, or gets its answer. */
@@ -101,5 +104,6 @@ export const isSeatUpdate = (event: ClusterEvent): event is SeatUpdate =>
 export function factKeyOf(event: ClusterEvent): string | null {
   if (['doubt', 'sent', 'answer', 'notice'].includes(event.type)) return null;
   if (event.type === 'convicted') return convictionIdOf(event.evidence);
+  if (event.type === 'proposal') return event.digest;
   return 'from' in event ? `${event.type} ${event.from}` : event.type;
 }

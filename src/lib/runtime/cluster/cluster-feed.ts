@@ -82,6 +82,7 @@ export class ClusterFeed {
       { type: 'freeze', isFrozen, isByHand: freeze.isByHand },
       { type: 'writing', isWaiting: writer.isWaiting },
       ...this.#seatFacts(membership.members),
+      ...(archive?.proposals ?? []).map((one): ClusterEvent => ({ type: 'proposal', ...one })),
       ...(archive?.convictions ?? []).map((evidence): ClusterEvent => {
         return { type: 'convicted', evidence, holders: archive?.holdersOf(evidence) ?? [] };
       }),

@@ -161,6 +161,7 @@ export class ClusterModel {
       case 'forked':
         return { fork: event.fork };
       case 'epoch':
+      case 'proposal':
       case 'doubt':
       case 'sent':
       case 'answer':

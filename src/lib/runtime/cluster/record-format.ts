@@ -5,7 +5,11 @@
  */
 import * as v from 'valibot';
 import { configurationSchema, summarySchema } from '#protocols/shared/contract/display/summary.ts';
-import { idsSchema, replicaMapSchema } from '#protocols/shared/contract/display/summary.ts';
+import {
+  batchSummarySchema,
+  idsSchema,
+  replicaMapSchema,
+} from '#protocols/shared/contract/display/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   commandSchema,
@@ -146,6 +150,7 @@ const commonEventSchemas = [
   }),
   eventOf('convicted', { evidence: v.unknown(), holders: idsSchema }),
   eventOf('forked', { fork: claimedForkSchema }),
+  eventOf('proposal', { digest: textSchema, signer: replicaIdSchema, batch: batchSummarySchema }),
   eventOf('doubt', { replica: replicaIdSchema, slot: integerSchema }),
   eventOf('sent', {
     id: integerSchema,

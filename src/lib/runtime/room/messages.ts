@@ -79,6 +79,9 @@ export const emptyFaultDeclaration: FaultDeclaration = {
   lostWrites: false,
 };
 
+/** The batches or blocks that the statements of a proof name by their digests (accountability/proved-contents.ts). */
+const contentsSchema = v.exactOptional(v.pipe(v.array(v.unknown()), v.maxLength(2)));
+
 const sideSchema = v.strictObject({ replica: replicaIdSchema, votes: v.unknown() });
 
 /** The newest room config the sender knows. */
@@ -130,6 +133,7 @@ export const roomMessageSchema = v.variant('type', [
     evidence: v.unknown(),
     /** Claims that the sender's own replica received all statements of the evidence. Unverifiable, but accuses nobody. */
     isHeld: v.exactOptional(v.literal(true)),
+    contents: contentsSchema,
   }),
   /** Asks for the votes by which the receiver's replica decided a slot. */
   v.strictObject({
@@ -174,6 +178,7 @@ export const roomMessageSchema = v.variant('type', [
     cluster: clusterIdSchema,
     sides: v.strictTuple([sideSchema, sideSchema]),
     grounds: v.unknown(),
+    contents: contentsSchema,
   }),
   ...gossipMessageSchemas,
   ...stateMessageSchemas,

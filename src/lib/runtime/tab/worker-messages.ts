@@ -110,6 +110,8 @@ export type ToReplicaWorker =
   | { readonly type: 'behave'; readonly behaviours: readonly Behaviour[] }
   /** Requests the replica's {@link WitnessedStatements} for one slot, or for all slots if `slot` is `null`. */
   | { readonly type: 'testify'; readonly slot: SlotDigest | null }
+  /** Asks for the batches or blocks with these digests, which proofs name. Each is answered when the replica has it. */
+  | { readonly type: 'contentsWanted'; readonly digests: readonly string[] }
   /** Asks for a batch of trace now, because screens that were cut off may reach this replica again. */
   | { readonly type: 'traceWanted' }
   /** Flow control: the page has sent out the last trace batch, so the worker may post the next one. */
@@ -189,6 +191,7 @@ export type FromReplicaWorker =
   | ({ readonly type: 'ownLie' } & OwnLieReport)
   /** The statements that this replica holds prove that somebody lied. */
   | { readonly type: 'evidence'; readonly evidence: Evidence }
+  | { readonly type: 'content'; readonly content: unknown }
   | ({ readonly type: 'testimony' } & WitnessedStatements)
   /**
    * Reports the newest lies since the last report, at most {@link lieReportsMax}. `count` includes those that are

@@ -188,16 +188,15 @@ describe('a primary of PBFT that proposes two commands, in a simulated cluster',
     expect(comparisons).toEqual(others.map((other) => [victim, other]));
   });
 
-  test('[T4] a false trace of the liar, although it comes first, changes no command of another replica', () => {
+  test('[T4] a trace of another replica names a receiver, but no command', () => {
     const index = new ProposalIndex('pbft', () => ({ confirmationsNeeded: 2 }));
     const summary = present(present(last.replicas[1]).summary);
     const batch = { command: { op: 'put', key: 'x', value: 'an insult' } };
     const detail = present(detailOf(summary));
     const slots = detail.slots.map((slot) => ({ ...slot, batch }));
-    index.addSummary(present(liar), { ...summary, detail: { ...detail, slots } });
-    index.addSummary(present(victim), summary);
-    expect(Object.values(index.about(last.cluster.convictions, null))).toMatchObject([
-      { text: expect.stringMatching(/^x = (soup|pizza)$/), receivers: [victim] },
-    ]);
+    index.addSummary(present(victim), { ...summary, detail: { ...detail, slots } });
+    const reports = Object.values(index.about(last.cluster.convictions, null));
+    expect(reports.map(({ text }) => text)).toEqual([null, null]);
+    expect(reports.flatMap(({ receivers }) => receivers)).toEqual([victim]);
   });
 });

@@ -23,6 +23,7 @@ import type { GossipItem } from '../gossip/gossip.ts';
 import { gossipDigestOf, type GossipSummaryOf } from '../gossip/messages.ts';
 import { verificationContextOf } from './verification-context.ts';
 import type { RoomMessage } from '../messages.ts';
+import { ProvedContents, type ProvedProposal } from './proved-contents.ts';
 
 /** A member that has sent this much false evidence is ignored, because verifying it costs time. */
 const refusedMax = 8;
@@ -66,9 +67,15 @@ export interface EvidenceArchiveOptions {
   readonly broadcast: (item: GossipItem) => void;
   /** The signed statements that this tab's replica has seen; `null` if none runs. */
   readonly testify: () => Promise<WitnessedStatements | null>;
+  /** Asks this tab's replica for the batches or blocks with these digests. */
+  readonly wantContents: (digests: readonly string[]) => void;
   readonly convicted: (evidence: Evidence) => void;
   readonly forked: (fork: ProvedFork) => void;
 }
+
+/** One vote of each side. The other votes name the same proposal. */
+export const decidingVotesOf = ({ sides }: Pick<ProvedFork, 'sides'>): readonly Signed[] =>
+  sides.flatMap(({ votes }) => votes.slice(0, 1));
 
 export class EvidenceArchive {
   readonly #options: EvidenceArchiveOptions;
@@ -81,6 +88,7 @@ export class EvidenceArchive {
   readonly #holders = new Map<string, readonly MemberId[]>();
   /** The convictions for which this tab's own replica received all statements of the evidence. */
   readonly #heldHere = new Set<string>();
+  readonly #contents: ProvedContents;
   readonly #refused = new MemberMap<number>();
   /** By suspected slot: the certificates that replicas showed for it, each once. */
   readonly #decisions = new BoundedMap<number, Map<string, ForkSide>>(slotsMax);
@@ -93,7 +101,9 @@ export class EvidenceArchive {
 
   constructor(options: EvidenceArchiveOptions) {
     const { statement } = options.rules;
+    const voters = options.genesis.roster.map(({ id }) => id);
     this.#options = options;
+    this.#contents = new ProvedContents(options.rules, voters);
     this.#evidenceSchema = evidenceSchema(statement);
     this.#votesSchema = v.pipe(v.array(statement), v.maxLength(limits.votersMax));
     this.#groundsSchema = v.pipe(v.array(statement), v.maxLength(groundsMax));
@@ -101,6 +111,11 @@ export class EvidenceArchive {
 
   get convictions(): readonly Evidence[] {
     return [...this.#convictions.values()];
+  }
+
+  /** The commands behind the digests in the proofs, as far as they are known. */
+  get proposals(): readonly ProvedProposal[] {
+    return this.#contents.proposals;
   }
 
   /** The first proved fork of the epoch, or `null`. Later forks are ignored: the ledgers have already diverged. */
@@ -121,13 +136,29 @@ export class EvidenceArchive {
 
   /** Records the claim of `from` to hold announced evidence. Returns whether this tab lacks the announced proof. */
   onSummary(from: MemberId, summary: GossipSummaryOf<'evidence' | 'fork'>): boolean {
+    const lacksContent = this.#contents.lacksOneOf(summary.contents);
     if (summary.type === 'fork') {
-      if (!this.#fork) return true;
+      if (!this.#fork || lacksContent) return true;
       return this.#fork.verdict.verdict === 'cannot tell' && summary.grounds !== null;
     }
     const known = this.#convictions.get(summary.conviction);
     if (known && summary.held === this.#topicOf(known)) this.#noteHolder(from, known);
-    return !known;
+    return !known || lacksContent;
+  }
+
+  /** Keeps and announces those of `values` that a proof names by its digest. Returns whether there were any. */
+  offerContents(values: readonly unknown[]): boolean {
+    const namesOf = ({ summary }: GossipItem): string => JSON.stringify(summary);
+    const before = new Set(this.gossipItems().map(namesOf));
+    if (values.filter((value) => this.#contents.offer(value)).length === 0) return false;
+    for (const item of this.gossipItems())
+      if (!before.has(namesOf(item))) this.#options.broadcast(item);
+    return true;
+  }
+
+  #wantContentsOf(statements: readonly Signed[]): void {
+    this.#contents.want(statements);
+    this.#options.wantContents(this.#contents.missing);
   }
 
   /** The members that claim that their own replicas received all statements in this evidence. */
@@ -174,6 +205,7 @@ export class EvidenceArchive {
     const key = convictionIdOf(evidence);
     if (this.#convictions.has(key)) return;
     this.#convictions.set(key, evidence);
+    this.#wantContentsOf(evidence.parts);
     this.#options.broadcast(this.#evidenceItem(evidence));
     this.#options.convicted(evidence);
     void this.#analyseFork();
@@ -274,6 +306,7 @@ export class EvidenceArchive {
     } as const;
     this.#fork = { what, sides, verdict: nothing };
     this.#decisions.clear();
+    this.#wantContentsOf(decidingVotesOf(this.#fork));
     this.#options.broadcast(this.#forkItem(this.#fork));
     void this.#analyseFork();
   }
@@ -353,18 +386,21 @@ export class EvidenceArchive {
     const conviction = convictionIdOf(evidence);
     const isHeld = this.#heldHere.has(conviction);
     const held = isHeld ? this.#topicOf(evidence) : null;
+    const { contents, names } = this.#contents.namedBy(evidence.parts);
     return {
-      summary: { type: 'evidence', cluster, conviction, held },
-      message: { type: 'evidence', cluster, evidence, ...(isHeld && { isHeld }) },
+      summary: { type: 'evidence', cluster, conviction, held, contents: names },
+      message: { type: 'evidence', cluster, evidence, ...(isHeld && { isHeld }), contents },
     };
   }
 
   #forkItem({ sides, verdict: { grounds = [] } }: ProvedFork): GossipItem {
     const { cluster } = this.#options;
     const signatures = grounds.map(({ signature }) => signature).join();
+    const named = signatures ? gossipDigestOf(signatures) : null;
+    const { contents, names } = this.#contents.namedBy(decidingVotesOf({ sides }));
     return {
-      summary: { type: 'fork', cluster, grounds: signatures ? gossipDigestOf(signatures) : null },
-      message: { type: 'fork', cluster, sides: [...sides], grounds },
+      summary: { type: 'fork', cluster, grounds: named, contents: names },
+      message: { type: 'fork', cluster, sides: [...sides], grounds, contents },
     };
   }
 }

@@ -107,6 +107,7 @@ export class RoomForensics {
         rules,
         broadcast: ({ summary }) => announce(summary),
         testify: () => run.machine?.testify(null) ?? Promise.resolve(null),
+        wantContents: (digests) => run.machine?.wantContents(digests),
         convicted: (evidence) => emit({ type: 'convicted', evidence }),
         forked: (fork) => emit({ type: 'forked', fork }),
       });
@@ -124,13 +125,15 @@ export class RoomForensics {
   onReplicaEvent(
     event: Extract<
       EpochEvent,
-      { type: 'evidence' | 'executed' | 'lies' | 'ownLie' | 'lostWrites' }
+      { type: 'evidence' | 'content' | 'executed' | 'lies' | 'ownLie' | 'lostWrites' }
     >,
   ): void {
     switch (event.type) {
       case 'evidence':
         this.archive?.held(this.#options.self, event.evidence);
         return this.#options.emit({ type: 'changed' });
+      case 'content':
+        return this.#offerContents([event.content]);
       case 'executed':
         return this.#sendQuestions(this.#divergence.executed(event.slots));
       case 'lostWrites':
@@ -239,11 +242,10 @@ export class RoomForensics {
       case 'diskLost':
         return this.#onLostDisk(message);
       case 'evidence':
-        return this.archive?.offer(from, message.evidence, message) ?? null;
+      case 'fork':
+        return this.#onProof(from, message);
       case 'certificate':
         return this.archive?.offerDecision(from, message) ?? null;
-      case 'fork':
-        return this.archive?.offerFork(from, message) ?? null;
       case 'slotsWanted': {
         const slots = [...this.#divergence.from(message.first, message.count)];
         this.#options.send(from, { type: 'slots', cluster: message.cluster, slots });
@@ -256,6 +258,22 @@ export class RoomForensics {
         void this.#sendCertificates(message.slot, (answer) => this.#options.send(from, answer));
         return null;
     }
+  }
+
+  #onProof(
+    from: MemberId,
+    proof: Extract<ForensicsMessage, { type: 'evidence' | 'fork' }>,
+  ): string | null {
+    const problem =
+      proof.type === 'fork'
+        ? this.archive?.offerFork(from, proof)
+        : this.archive?.offer(from, proof.evidence, proof);
+    if (!problem) this.#offerContents(proof.contents ?? []);
+    return problem ?? null;
+  }
+
+  #offerContents(contents: readonly unknown[]): void {
+    if (this.archive?.offerContents(contents)) this.#options.emit({ type: 'changed' });
   }
 
   /** Compares what `from` says it has executed with what this tab's replica executed. */

@@ -8,6 +8,9 @@ import { clusterIdSchema } from '#runtime/host/wire.ts';
 export const gossipDigestOf = (text: string): string => sha256Hex(text).slice(0, 16);
 const gossipDigestSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/));
 
+/** Names the batches or blocks that come with a proof. */
+const contentNamesSchema = v.pipe(v.array(gossipDigestSchema), v.maxLength(2));
+
 /** Enough of a message for a peer to tell whether it needs that message. */
 const summarySchema = v.variant('type', [
   v.strictObject({
@@ -25,11 +28,13 @@ const summarySchema = v.variant('type', [
     conviction: v.pipe(v.string(), v.maxLength(64)),
     /** Names the statements, if the sender claims that its own replica received them all. */
     held: v.nullable(gossipDigestSchema),
+    contents: contentNamesSchema,
   }),
   v.strictObject({
     type: v.literal('fork'),
     cluster: clusterIdSchema,
     grounds: v.nullable(gossipDigestSchema),
+    contents: contentNamesSchema,
   }),
   v.strictObject({ type: v.literal('fileOffer'), source: gossipDigestSchema }),
 ]);

@@ -186,6 +186,11 @@ export class ReplicaMachine {
     });
   }
 
+  /** Asks for the batches or blocks with these digests. Each that the replica gets comes as a `content` event. */
+  wantContents(digests: readonly string[]): void {
+    this.#post({ type: 'contentsWanted', digests });
+  }
+
   /** Nothing more of this incarnation is recorded. */
   stopRecording(): void {
     this.#post({ type: 'stopRecording' });

@@ -1,6 +1,5 @@
 /** The main program of a replica's worker. It runs the protocol core, and connects it to the disk and the page. */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import type { DurableState } from '#protocols/shared/contract/replica.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
@@ -83,6 +82,7 @@ interface Running {
   readonly feed: ScreenUpdateScheduler<unknown, unknown, unknown>;
   /** The signed statements that the replica has seen; `null` in a protocol without signatures. */
   readonly pool: EvidencePool | null;
+  readonly contents: ReplicaSigning['contents'];
   readonly core: SwitchableReplica;
   readonly service: Service;
   readonly recorder: ReplicaRecorder;
@@ -199,8 +199,7 @@ export class ReplicaProcess {
     const { createReplicaSigning } = await this.#platform.load(
       () => import('./replica-signing.ts'),
     );
-    const found = (evidence: Evidence) => this.#post({ type: 'evidence', evidence });
-    return createReplicaSigning(boot, this.#platform, accountability, found);
+    return createReplicaSigning(boot, this.#platform, accountability, this.#post);
   }
 
   /** Reports a failed start, so that the page halts the replica instead of waiting forever. */
@@ -215,7 +214,7 @@ export class ReplicaProcess {
     const { core: honest, service } = create();
     const recorder = new ReplicaRecorder(this.#platform.clock);
     const core = new SwitchableReplica(honest, (behaviours) => recorder.lies(behaviours));
-    const { signer = null, verifier = null, pool = null, listeners } = signing ?? {};
+    const { signer = null, verifier = null, pool = null, listeners, contents } = signing ?? {};
     const envelopes = new EnvelopeCodec(protocol);
     const storage = this.#withFaults(disk, () => protocol.summarize(core.state));
     const environment = new TabEnvironment<unknown, unknown>({
@@ -256,7 +255,10 @@ export class ReplicaProcess {
     const feed = new ScreenUpdateScheduler({ ...about, host, environment, post: this.#post });
     const inbound = new InboundVerifier<unknown>({
       verifier,
-      deliver: (arrival) => host.receive(arrival),
+      deliver: (arrival) => {
+        contents?.add(arrival);
+        host.receive(arrival);
+      },
       refused: (from) => this.#post({ type: 'refused', from, as: 'lie' }),
       relevanceOf: (message) => protocol.relevanceOf?.(core.state, message) ?? 'needed',
       onStatement: listeners?.accepted ?? null,
@@ -265,7 +267,7 @@ export class ReplicaProcess {
     const createTwin = (): AnyReplica => create().core;
     const gate = new FreezeInputGate<unknown>((from, arrival) => inbound.receive(from, arrival));
     const parts = { protocol, host, gate, envelopes, requests, environment, storage, feed };
-    this.#begin({ ...parts, pool, core, service, recorder, createTwin }, durable);
+    this.#begin({ ...parts, pool, contents, core, service, recorder, createTwin }, durable);
   }
 
   #print(line: string): void {
@@ -345,6 +347,8 @@ export class ReplicaProcess {
         return void pool
           ?.testify(message.slot)
           .then((testimony) => this.#post({ type: 'testimony', ...testimony }));
+      case 'contentsWanted':
+        return running.contents?.want(message.digests);
       case 'stopRecording':
         return running.recorder.stop();
       case 'device':

@@ -10,27 +10,35 @@ import {
 } from '../epoch-keys.ts';
 import { EvidencePool } from './evidence-pool.ts';
 import { persistStatements } from './evidence-store.ts';
+import { RecentContents } from './recent-contents.ts';
+import type { FromReplicaWorker } from '../worker-messages.ts';
 
 export type ReplicaSigning = Awaited<ReturnType<typeof createReplicaSigning>>;
 
 /**
  * @param rules the protocol's rules of evidence; without them, `pool` and `listeners` are `null`
- * @param found gets each piece of evidence against another replica
+ * @param post gets each piece of evidence against another replica, and each content that the page has asked for
  */
 export async function createReplicaSigning(
   boot: EpochSignerOptions,
   platform: Platform,
   rules: Accountability | null,
-  found: (evidence: Evidence) => void,
+  post: (message: FromReplicaWorker) => void,
 ) {
   const { self, epoch } = boot;
   const verifier = await verifierForEpoch(epoch, platform);
   const signer = await signerForEpoch({ ...boot, verifier }, platform);
+  const found = (evidence: Evidence): void => post({ type: 'evidence', evidence });
   const pool = rules && new EvidencePool(rules, { self, epoch, verifier, found });
   return {
     verifier,
     signer,
     pool,
+    contents:
+      rules?.contents &&
+      new RecentContents(rules.contents, epoch.voters, (content) =>
+        post({ type: 'content', content }),
+      ),
     listeners: rules && pool && persistStatements(platform, pool, boot, rules),
     sybilSigner: (key: number) => sybilSignerForEpoch(key, epoch, platform),
     answer: createKeyJobRunner(verifier, (share) => void pool?.shareRefused(share)),

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { SignedStatementView } from '#ui/cluster/model/events/evidence-views.ts';
 
@@ -12,7 +13,7 @@
   {#if value === null}
     <p>
       <Text value="commands that this screen has not seen (" /><code translate="no">
-        {subject.digest}
+        {shortDigest(subject.digest)}
       </code>)
     </p>
   {:else}

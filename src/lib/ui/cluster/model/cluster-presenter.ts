@@ -152,6 +152,9 @@ export class ClusterPresenter {
       case 'doubt':
         this.logger.forensics(event);
         break;
+      case 'proposal':
+        this.proposals.addProved(event);
+        break;
       case 'partition':
         this.logger.partition = event.sides;
         break;

@@ -18,6 +18,8 @@ import { storeViewOf } from '#ui/cluster/model/stage-picture.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { PictureHistory } from './picture-history.ts';
+import { batchSummarySchema } from '#protocols/shared/contract/display/summary.ts';
+import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 
 interface LiveClusterListener {
   readonly onSteps: (steps: readonly TracedStep[]) => void;
@@ -111,7 +113,7 @@ export class LiveCluster {
   /** Returns whether any of `events` changes the picture. */
   #add(events: readonly ClusterEvent[]): boolean {
     let isNews = false;
-    for (const event of events) {
+    for (const event of events.map((one) => this.#tagged(one))) {
       if (event.type === 'epoch') this.#begin(event);
       if (event.type === 'removed') this.#forget(event.members);
       if (this.presenter) this.record.add(event);
@@ -119,6 +121,13 @@ export class LiveCluster {
       else if (event.type === 'notice') this.eventLog.add(event.text, event.tone, []);
     }
     return isNews;
+  }
+
+  /** A proposal is a fact that the feed reads from the session, so it has no tags yet. */
+  #tagged(event: ClusterEvent): ClusterEvent {
+    if (event.type !== 'proposal') return event;
+    const tagger = new UntrustedTextTagger(this.#session.moderation);
+    return { ...event, batch: tagger.data(batchSummarySchema, event.batch, event.signer) };
   }
 
   /** Takes the reports of newly removed members out of the past too (T4). */

@@ -37,6 +37,7 @@ export class RecordAnonymizer {
       }
       case 'convicted':
       case 'forked':
+      case 'proposal':
         return null;
       case 'declared': {
         const behaviours = anonymizer.lies(event.declaration.behaviours);

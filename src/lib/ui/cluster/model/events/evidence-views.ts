@@ -1,6 +1,6 @@
 /**
- * Describes convictions and forks by their commands, not digests. Names only commands and receivers that replicas
- * reported.
+ * Describes convictions and forks by their commands, not digests. Names only commands that the signatures cover, and
+ * receivers that say so themselves.
  */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
@@ -38,7 +38,7 @@ export interface SignedStatementView {
   readonly signature: string;
   readonly subject: StatementSubject | null;
   /**
-   * The commands that the statement is about: `lunch = soup`. `null` if no replica has reported them to this screen.
+   * The commands that the statement is about: `lunch = soup`. `null` if this screen does not have them.
    * For a statement without a subject, this is the protocol's description of the statement.
    */
   readonly value: string | null;
@@ -130,13 +130,13 @@ function statementOf(
   const { accountability } = protocolNamed(genesis.protocol);
   const subject = accountability?.subjectOf(body) ?? null;
   const words = accountability?.describeBody?.(body) ?? null;
-  const report = subject && reports[proposalKey(subject)];
+  const text = (subject && reports[proposalKey(subject)]?.text) ?? null;
   return {
     kind: body.kind,
     text: formatMessage(share === undefined ? body : { ...body, share }),
     signature,
     subject,
-    value: report ? report.text || 'no command' : words,
+    value: text === null ? words : text || 'no command',
   };
 }
 

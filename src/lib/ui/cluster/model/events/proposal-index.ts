@@ -1,6 +1,7 @@
 /**
- * Signed statements name only digests. The commands behind a digest, and the replicas that got its proposal, are known
- * from the summaries of replicas. Summaries soon forget a proposal that lost, so a screen remembers them here.
+ * Signed statements name only digests. A screen takes the commands behind a digest from a batch that hashes to it, or
+ * from a replica that it runs itself. Any other seat may report false ones (T4), and is believed only that it got the
+ * proposal. Summaries soon forget a proposal that lost, so a screen remembers them here.
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
@@ -15,26 +16,28 @@ import type {
   Accountability,
   Evidence,
   ProposalName,
+  StatementSubject,
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
-import { isCorroborated, mostCommonText, trustedClaimSource } from '#runtime/room/corroboration.ts';
+import { decidingVotesOf, type ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
+import { isCorroborated, trustedClaimSource } from '#runtime/room/corroboration.ts';
 import type { EventSources } from './event-sources.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
+import type { ProvedProposal } from '#runtime/room/accountability/proved-contents.ts';
+import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 
 interface Report {
-  /** A short description of the proposal's commands; empty if it has none. */
-  readonly text: string;
+  /** A short description of the proposal's commands; empty if it has none, `null` if they are not known. */
+  readonly text: string | null;
   /** The value that determines the proposal's colour; `null` if it has no command. */
   readonly value: string | null;
-  /** The replicas that say that they got this proposal, with these commands. */
+  /** The replicas that say that they got this proposal. */
   readonly receivers: readonly MemberId[];
 }
 
-/** What one replica says of one proposal. */
-interface Claim extends Omit<Report, 'receivers'> {
-  readonly isReceived: boolean;
-}
+type Words = Omit<Report, 'receivers'>;
+
+const unknownWords: Words = { text: null, value: null };
 
 /** The report on each proposal, keyed by {@link proposalKey}. */
 export type ProposalReports = Readonly<Record<string, Report>>;
@@ -45,7 +48,7 @@ const storedSchema = v.pipe(
   v.record(
     v.string(),
     v.strictObject({
-      text: v.string(),
+      text: v.nullable(v.string()),
       value: v.nullable(v.string()),
       receivers: v.array(replicaIdSchema),
     }),
@@ -62,14 +65,23 @@ export function proposalText(batch: BatchSummary): string {
     : batchText(batch);
 }
 
+const wordsOf = (batch: BatchSummary): Words => ({
+  text: proposalText(batch),
+  value: colouredValueIn(batch),
+});
+
 /** How many proposals are remembered. Recent ones suffice: evidence arrives within seconds of its proposals. */
 export const recentProposalsMax = 2_048;
 
 export class ProposalIndex {
   readonly #rules: Accountability | null;
   readonly #claimSource: EventSources['claimSource'];
-  /** What each replica reports about each recent proposal, oldest proposal first. */
-  readonly #recent = new BoundedMap<string, Map<MemberId, Claim>>(recentProposalsMax);
+  /** By digest: the commands that hash to it. */
+  readonly #proved = new Map<string, Words>();
+  /** By short digest: the commands that a trusted replica holds. */
+  readonly #held = new BoundedMap<string, Words>(recentProposalsMax);
+  /** By place and short digest: the replicas that say that they got the proposal. */
+  readonly #receivers = new BoundedMap<string, Set<MemberId>>(recentProposalsMax);
   #named: ProposalReports = {};
   #save: (text: string) => void = () => undefined;
 
@@ -92,60 +104,39 @@ export class ProposalIndex {
   }
 
   addSummary(from: MemberId, summary: ReplicaSummary): void {
+    const isTrusted = isCorroborated([this.#claimSource(from)]);
     for (const held of this.#rules?.proposalsIn(summary) ?? []) {
+      const { digest, batch, isReceived } = held;
       const key = proposalKey(held);
-      const claims = this.#recent.get(key) ?? new Map<MemberId, Claim>();
-      const before = claims.get(from);
-      const words = before?.text
-        ? before
-        : { text: proposalText(held.batch), value: colouredValueIn(held.batch) };
-      claims.set(from, { ...words, isReceived: before?.isReceived || held.isReceived });
-      this.#recent.set(key, claims);
+      if (isTrusted && !this.#held.get(digest)?.text) this.#held.set(digest, wordsOf(batch));
+      if (isReceived) this.#receivers.set(key, (this.#receivers.get(key) ?? new Set()).add(from));
     }
+  }
+
+  addProved({ digest, batch }: ProvedProposal): void {
+    this.#proved.set(digest, wordsOf(batch));
   }
 
   /** Returns the commands and receivers of the proposals that the evidence refers to, and saves them for a reload. */
   about(convictions: readonly Evidence[], fork: ProvedFork | null): ProposalReports {
-    const votes = fork?.sides.flatMap((side) => side.votes.slice(0, 1)) ?? [];
-    const liars = convictions.map(({ accused }) => accused);
+    const votes = fork ? decidingVotesOf(fork) : [];
     for (const { body } of [...convictions.flatMap(({ parts }) => parts), ...votes]) {
       const subject = this.#rules?.subjectOf(body);
       if (!subject) continue;
       const key = proposalKey(subject);
-      const report =
-        this.#reportOn(key, liars) ??
-        (subject.act === 'vote' ? this.#reportElsewhere(subject, liars) : null);
-      if (!report || isSame(report, this.#named[key])) continue;
+      const report = this.#reportOn(subject, this.#named[key]);
+      if (isSame(report, this.#named[key])) continue;
       this.#named = { ...this.#named, [key]: report };
       this.#save(JSON.stringify(this.#named));
     }
     return this.#named;
   }
 
-  /** A vote may name a batch that nobody proposed for its slot. Its commands are known once another slot has it. */
-  #reportElsewhere({ digest }: ProposalName, liars: readonly MemberId[]): Report | null {
-    const key = [...this.#recent.keys()].find((other) => other.endsWith(` ${digest}`));
-    const report = key === undefined ? null : this.#reportOn(key, liars);
-    return report && { ...report, receivers: [] };
-  }
-
-  /**
-   * Decides which commands a digest stands for. Any seat can report false ones (T4), so this trusts the tab's own
-   * replica, or else the most common report of unconvicted seats. Only replicas that reported these same commands are
-   * listed as receivers.
-   */
-  #reportOn(key: string, liars: readonly MemberId[]): Report | null {
-    const all = [...(this.#recent.get(key) ?? [])].map(([id, claim]) => ({ id, ...claim }));
-    const own = all.filter(({ id }) => isCorroborated([this.#claimSource(id)]));
-    const honest = all.filter(({ id }) => !liars.includes(id));
-    const best = [own, honest, all].find((some) => some.length > 0) ?? [];
-    const text = mostCommonText(best.map((claim) => claim.text));
-    const agreeing = all.filter((claim) => claim.text === text);
-    const [first] = agreeing;
-    if (!first) return null;
-    const saved = this.#named[key];
-    const receivers = new Set(saved?.text === first.text ? saved.receivers : []);
-    for (const { id, isReceived } of agreeing) if (isReceived) receivers.add(id);
-    return { text: first.text, value: first.value, receivers: [...receivers] };
+  #reportOn({ place, digest, batch }: StatementSubject, saved: Report | undefined): Report {
+    const short = shortDigest(digest);
+    const proved = batch ? wordsOf(batch) : this.#proved.get(digest);
+    const { text, value } = proved ?? this.#held.get(short) ?? saved ?? unknownWords;
+    const recent = this.#receivers.get(proposalKey({ place, digest: short })) ?? [];
+    return { text, value, receivers: [...new Set([...(saved?.receivers ?? []), ...recent])] };
   }
 }

@@ -5,6 +5,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { browserStorage } from '#runtime/platform/site-data.ts';
 import { parseCodeLink } from '#features/own-code/judge/code-link.ts';
+import { stagePassId, stagePassStatusOf } from '#features/own-code/ui/code/course/given-stages.ts';
+import { describeStageStatus } from '#features/own-code/ui/code/judge-text.ts';
 import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
 import { studentDraft } from '#features/own-code/ui/own-file/student-draft.ts';
 import { lieDraftName, parseLieAddress } from '#features/own-code/ui/own-lie/lie-link.ts';
@@ -51,9 +53,16 @@ afterAll(() => {
   for (const key of Object.keys(saved.notes)) browserStorage.drop(key);
 });
 
-test('the draft of a Raft opens with its earlier texts and its passed stages', () => {
-  expect(studentDraft()).toEqual({ source: raft, isForeign: false, passed: [1], given: 0 });
-  expect(new CodeDraft('raft', '').earlier).toMatchObject([{ source: '// first try\n' }]);
+test('the draft of a Raft opens with its earlier texts, and its pass of the lenient stage 1 asks for a new check', () => {
+  expect(studentDraft()).toEqual({ source: raft, isForeign: false, passed: [], given: 0 });
+  const draft = new CodeDraft('raft', '');
+  expect(draft.earlier).toMatchObject([{ source: '// first try\n' }]);
+  const shown = () => describeStageStatus(1, stagePassStatusOf(draft, 1), { type: 'none' }, 0);
+  expect(shown()).toEqual({ tone: 'earlier', text: 'Needs a new check' });
+  // 0.6.0 stored the other stages under their numbers, and they are as strict as they were.
+  for (const id of ['2', 'given-3', stagePassId(1, 0)]) draft.pass(id);
+  expect(shown().tone).toBe('ok');
+  expect(studentDraft()?.passed).toEqual([1, 2, 3]);
 });
 
 test('the drafts of lies open with their earlier texts and their passed challenges, and a foreign one stays foreign', () => {

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
 import { sampleSource } from '#protocols/own/sample.ts';
+import { stagePassId } from '#features/own-code/ui/code/course/given-stages.ts';
 import { codeSkeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
 import {
   draftStorageKey,
@@ -56,7 +57,9 @@ async function giveFile(page: Page, button: string, source: string): Promise<voi
 
 /** Stores a draft as the page *Write code* does. */
 async function storeDraft(page: Page, source: string, stages: readonly number[]): Promise<void> {
-  const passed = Object.fromEntries(stages.map((stage) => [stage, sourceDigest(source)]));
+  const passed = Object.fromEntries(
+    stages.map((stage) => [stagePassId(stage, 0), sourceDigest(source)]),
+  );
   const note: DraftRecord = { source, isForeign: false, earlier: [], passed };
   const stored = { key: draftStorageKey('raft'), text: JSON.stringify(note) };
   await page.evaluate(({ key, text }) => {

@@ -37,7 +37,11 @@ export const judgeRules = {
     '§5.2',
     'A replica waits a whole timeout after it has heard from its leader or granted a vote.',
   ),
-  heartbeats: rule(1, '§5.2', 'A leader sends to every follower, at once and then regularly.'),
+  heartbeats: rule(
+    1,
+    '§5.2',
+    'A leader sends to every follower, at once and then at the room’s pace.',
+  ),
   'leader-stays': rule(1, '§5.2', 'A leader stays while the network works.'),
   'timer-runs-on': rule(2, '§5.2', 'A request that a replica refuses does not delay its election.'),
 
@@ -50,7 +54,7 @@ export const judgeRules = {
   elects: rule(1, '§5.2', 'A majority with a working network agrees on a leader.'),
   'one-vote': rule(2, '§5.2', 'A replica votes for one candidate in a term, also for itself.'),
   'real-majority': rule(1, '§5.2', 'A leader has the votes of a majority in its own term.'),
-  'keeps-role': rule(2, '§5.2', 'Only a candidate asks for votes, and only a leader sends Append.'),
+  'keeps-role': rule(1, '§5.2', 'Only a candidate asks for votes, and only a leader sends Append.'),
 
   // The log
   'stores-request': rule(3, '§5.3', 'A leader appends each command once, with its current term.'),

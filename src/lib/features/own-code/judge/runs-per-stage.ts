@@ -2,7 +2,7 @@
 import type { StageNumber } from './run-schema.ts';
 
 export const runsPerStage: Readonly<Record<StageNumber, number>> = {
-  1: 10,
+  1: 20,
   2: 70,
   3: 20,
   4: 120,

@@ -57,7 +57,7 @@ export interface JudgeVerdict {
   readonly calls: number;
 }
 
-/** The failure's sentence, or "Nothing found in 330 runs." */
+/** The failure's sentence, or "Nothing found in 340 runs." */
 export function describeJudgeVerdict({ stages, failure }: JudgeVerdict): string {
   const runs = stages.reduce((sum, { passed }) => sum + passed, 0);
   return failure?.sentence ?? `Nothing found in ${runs} runs.`;

@@ -1,17 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { judgeFiles, traceFileRun } from '#features/own-code/judge/judge.ts';
 import { judgeStageSchema } from '#features/own-code/judge/run-schema.ts';
+import { runsPerStage } from '#features/own-code/judge/runs-per-stage.ts';
 import { exampleRunOfStage } from '#features/own-code/ui/code/course/example-runs.ts';
 import { codeSkeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
 import {
   skeletonSteps,
   insertStepComments,
 } from '#features/own-code/ui/code/course/skeleton-steps.ts';
-import { applyReplacements, readSampleFile } from '../../judge/files/replacements.ts';
+import { stageTexts } from '#features/own-code/ui/code/course/stage-texts.ts';
+import { readSampleFile } from '../../judge/files/replacements.ts';
 import { correctRaftFiles } from '../../judge/files/index.ts';
 import { sandbox } from '../../../../runtime/sandbox/sandbox-fixtures.ts';
 import { nonEmpty, present } from '../../../../setup/present.ts';
 import { isFullSize, bySuiteSize } from '../../../../setup/suite-size.ts';
+import { solutionOf, taskBreaches } from './task-demands.ts';
 
 const stages = judgeStageSchema.options;
 
@@ -27,11 +30,7 @@ describe('a skeleton', () => {
 
   if (isFullSize) {
     test('of stage 5 passes after the change that the last hint names', () => {
-      const source = applyReplacements(codeSkeletonOf(5), [
-        ['let votedFor: Id | null = null;', ''],
-        ['disk({ term: 0,', 'disk({ term: 0, votedFor: null as Id | null,'],
-      ]).replaceAll(/votedFor(?= =)/g, 'saved.votedFor');
-      const verdict = judgeFiles(sandbox, [source]);
+      const verdict = judgeFiles(sandbox, [solutionOf(5)]);
       expect(verdict.failure).toBeNull();
       expect(verdict.stages).toHaveLength(5);
     });
@@ -41,6 +40,24 @@ describe('a skeleton', () => {
     const numbers = nonEmpty(skeletonSteps(stage)).map(({ number }) => number);
     expect(numbers).toEqual(numbers.map((_, i) => `${stage}.${i + 1}`));
   });
+});
+
+describe('a stage fails a file that breaks one demand of its task', () => {
+  const first = taskBreaches.filter(({ stage }) => stage === 1);
+  const quick = first.filter(({ name }) =>
+    /^leads with|waits for all|never stands again/.test(name),
+  );
+
+  test.each(bySuiteSize({ quick, full: first, release: taskBreaches }))(
+    '$stage: $name',
+    ({ stage, demand, rule, source }) => {
+      expect(stageTexts[stage].task).toContain(demand);
+      // To save time, the earlier stages play no runs.
+      const runsOf = { 1: 0, 2: 0, 3: 0, 4: 0, 5: 0, [stage]: runsPerStage[stage] };
+      const { failure } = judgeFiles(sandbox, [source], { upTo: stage, runsOf });
+      expect(failure).toMatchObject({ stage, rule });
+    },
+  );
 });
 
 describe("the steps in a student's own file", () => {

@@ -149,16 +149,16 @@ export class ElectionChecks {
     const replicas = this.#ids.length;
     const votes = ballot.voters.size + ((ballot.votedFor ?? call.id) === call.id ? 1 : 0);
     const tally = `${votes} of ${replicas} votes`;
-    // In stage 1 all votes arrive together, so the student cannot yet see why the threshold is a majority. That stage
-    // accepts any threshold from 2 votes to all.
-    const isFirstStage = this.#stage === 1;
     if (hasBecomeLeader(call)) {
       ballot.isStanding = false;
       this.#leaders.set(ballot.term, call.id);
-      if (votes < (isFirstStage ? 2 : majority(replicas)))
-        report('real-majority', `leads term ${ballot.term} with only ${tally}.`);
+      if (votes < majority(replicas))
+        report(
+          'real-majority',
+          `leads term ${ballot.term} with only ${tally}. A majority is ${majority(replicas)}.`,
+        );
     }
-    if (ballot.isStanding && votes >= (isFirstStage ? replicas : majority(replicas))) {
+    if (ballot.isStanding && votes >= majority(replicas)) {
       report('wins', `has ${tally} in term ${ballot.term}, its own included, but does not lead.`);
     }
   }

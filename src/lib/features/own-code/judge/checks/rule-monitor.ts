@@ -6,7 +6,7 @@ import type { CheckedFileCall, ReportViolation } from './checked-call.ts';
 import { CommitChecks } from './commits.ts';
 import { ElectionChecks } from './elections.ts';
 import { LogChecks } from './log.ts';
-import { checkTermRules } from './terms.ts';
+import { checkRoleOfSender, checkTermRules } from './terms.ts';
 import { TimerChecks } from './timers.ts';
 
 /** Thrown when a file breaks a rule, to end the run. */
@@ -51,7 +51,7 @@ export class RuleMonitor {
   static forRun(ids: readonly number[], stage: StageNumber, timing: RunTiming): RuleMonitor {
     const log = new LogChecks();
     return new RuleMonitor(stage, {
-      timers: new TimerChecks(ids, timing),
+      timers: new TimerChecks(ids, stage, timing),
       elections: new ElectionChecks(ids, stage),
       log,
       commits: new CommitChecks(ids, log),
@@ -86,6 +86,8 @@ export class RuleMonitor {
     const { log, elections, commits, timers } = this.#checks;
     log.check(call, report);
     elections.check(call, report);
+    // A broken election rule says more, such as for a candidate that leads in the call in which it asks for votes.
+    checkRoleOfSender(call, report);
     commits.check(call, report);
     timers.check(call, report);
   }

@@ -70,6 +70,11 @@ function checkSent({ sent, after }: CheckedFileCall, report: ReportViolation): v
         `is in term ${after.term}, but sent ${messageTypeWithArticle(message)} of term ${message.term}.`,
       );
     }
+  }
+}
+
+export function checkRoleOfSender({ sent, after }: CheckedFileCall, report: ReportViolation): void {
+  for (const { message } of sent) {
     const isOutOfRole =
       (message.type === 'Append' && after.role !== 'leader') ||
       (message.type === 'RequestVote' && after.role !== 'candidate');

@@ -3,6 +3,7 @@
  * messages. So they work both for a file with separate timers and for a file that counts ticks.
  */
 import type { JudgeRuleId } from '../rules.ts';
+import type { StageNumber } from '../run-schema.ts';
 import type { RunTiming } from '../run-timing.ts';
 import {
   hasBecomeLeader,
@@ -33,6 +34,8 @@ const boundsOf = ({ heartbeat, electionMin, electionMax }: RunTiming) => ({
   silenceMax: 20 * electionMax,
   /** The longest allowed gap between two Appends to a follower. The rest of the timeout is for network latency. */
   gapMax: Math.round(0.8 * electionMin),
+  /** The least mean gap between heartbeats. It is so small that only a fixed time, at a slow pace, falls below it. */
+  gapMin: heartbeat / 16,
   /**
    * The least difference between the longest and the shortest timeout. With less, candidates start elections before
    * they receive each other's requests.
@@ -41,6 +44,8 @@ const boundsOf = ({ heartbeat, electionMin, electionMax }: RunTiming) => ({
 });
 /** The number of election timeouts that the judge samples before it checks their spread. */
 export const timeoutsForSpread = 24;
+/** The number of a leader's first heartbeats over which the judge measures their pace. */
+export const beatsForPace = 5;
 /**
  * After this many identical election timeouts, a file counts as not randomizing them, even if it measures time in whole
  * heartbeats.
@@ -57,8 +62,19 @@ export interface RuleDeadline {
   readonly sentence: () => string;
 }
 
+/** The times of one leadership. */
+interface Lead {
+  /** The time at which the replica won. */
+  readonly since: number;
+  /** By follower: the time of the last Append. */
+  readonly sentAt: number[];
+  /** The times of the first heartbeats that a timer sent to one follower. */
+  readonly beats: number[];
+}
+
 export class TimerChecks {
   readonly #ids: readonly number[];
+  readonly #stage: StageNumber;
   readonly #timing: RunTiming;
   readonly #bounds: ReturnType<typeof boundsOf>;
   #clocks = new PerReplica(() => ({
@@ -79,20 +95,20 @@ export class TimerChecks {
      * it.
      */
     answersCandidates: false,
-    /** While the replica leads: the time at which it won, and the time of its last Append to each follower. */
-    lead: null as { readonly since: number; readonly sentAt: number[] } | null,
+    lead: null as Lead | null,
   }));
   /** The time from each replica's start to its first election, in ms. */
   #firstTimeouts: number[] = [];
 
-  constructor(ids: readonly number[], timing: RunTiming) {
+  constructor(ids: readonly number[], stage: StageNumber, timing: RunTiming) {
     this.#ids = ids;
+    this.#stage = stage;
     this.#timing = timing;
     this.#bounds = boundsOf(timing);
   }
 
   fork(): TimerChecks {
-    const copy = new TimerChecks(this.#ids, this.#timing);
+    const copy = new TimerChecks(this.#ids, this.#stage, this.#timing);
     copy.#clocks = this.#clocks.fork();
     copy.#firstTimeouts = [...this.#firstTimeouts];
     return copy;
@@ -132,12 +148,14 @@ export class TimerChecks {
     const { id, now, before, after } = call;
     const clock = this.#clocks.of(id);
     if (after.role !== 'leader') clock.lead = null;
-    else if (hasBecomeLeader(call)) clock.lead = { since: now, sentAt: [] };
+    else if (hasBecomeLeader(call)) clock.lead = { since: now, sentAt: [], beats: [] };
     if (clock.lead)
       for (const { to } of sentMessagesOf(call, 'Append')) clock.lead.sentAt[to] = now;
 
     if (before.role === 'leader' || receivedMessageOf(call, 'Append')) clock.leaderAt = now;
 
+    // In later stages, a timer may also send lost entries again, and need not wait for a heartbeat.
+    if (this.#stage === 1) this.#checkPace(call, report);
     this.#checkIgnoredRequest(call, report);
     const hasRepeatedVote = hasGrantedVote(call) && clock.votedIn === after.term;
     if (hasGrantedVote(call)) clock.votedIn = after.term;
@@ -150,6 +168,23 @@ export class TimerChecks {
     }
     if (after.term !== before.term || hasRepeatedVote) clock.choiceAt = now;
     else if (!reason && after.role !== 'leader') this.#checkDelay(call, report);
+  }
+
+  /** Reports a leader whose heartbeats have a fixed, short period, which would flood a slow room. */
+  #checkPace(call: CheckedFileCall, report: ReportViolation): void {
+    const { id, now, input } = call;
+    const beats = this.#clocks.of(id).lead?.beats;
+    if (!beats || beats.length === beatsForPace || input.type !== 'timer') return;
+    const follower = id === 1 ? 2 : 1;
+    if (!sentMessagesOf(call, 'Append').some(({ to }) => to === follower)) return;
+    if (beats.push(now) < beatsForPace) return;
+    const gap = Math.round((now - (beats[0] as number)) / (beatsForPace - 1));
+    if (gap >= this.#bounds.gapMin) return;
+    const { heartbeat, roomText } = this.#timing;
+    report(
+      'heartbeats',
+      `sent a heartbeat every ${gap} ms. Use timing.heartbeat, which is ${heartbeat} ms in ${roomText}.`,
+    );
   }
 
   /**

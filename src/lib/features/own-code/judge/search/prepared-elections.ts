@@ -1,5 +1,6 @@
 /** Prepared runs for stages 1 and 2. Each reaches a state in which a rule about terms, votes or timers matters. */
 import { roundTripMsMax } from '#protocols/shared/contract/timing.ts';
+import { beatsForPace, timeoutsForSpread } from '../checks/timers.ts';
 import { judgedRunLimits } from '../run-schema.ts';
 import {
   templatesForClusterSizes,
@@ -8,7 +9,12 @@ import {
 } from './schedule-builder.ts';
 
 /** The slowest pace that a room can measure. The fastest needs no runs of its own: it equals the default, Fast. */
-export const slowestPace = { tripMs: roundTripMsMax } as const;
+const slowestPace = { tripMs: roundTripMsMax } as const;
+const { replicasMax } = judgedRunLimits;
+
+/** Orders ids as last, first, second last, and so on. Then even a bare majority has both one-digit and two-digit ids. */
+export const fromBothEnds = (ids: readonly number[]): number[] =>
+  ids.map((_, i) => ids.at(i % 2 === 0 ? -1 - i / 2 : (i - 1) / 2) as number);
 
 /** One random replica starts an election before the others, and no message is lost. */
 export function buildFirstElection(run: ScheduleBuilder): void {
@@ -33,7 +39,7 @@ function lateRequest(run: ScheduleBuilder): void {
 }
 
 /** The first heartbeat arrives just before the timeout. */
-export function lateHeartbeat(run: ScheduleBuilder): void {
+function lateHeartbeat(run: ScheduleBuilder): void {
   electUnanimously(run);
   for (const id of run.othersThan(1)) run.deliverLate(run.nextAppend(1, id));
 }
@@ -41,19 +47,46 @@ export function lateHeartbeat(run: ScheduleBuilder): void {
 /** Time passes only at the new leader. */
 function leaderAlone(run: ScheduleBuilder): void {
   electUnanimously(run);
-  for (let i = 0; i < 3; i++) run.wait(1);
+  for (let i = 0; i < beatsForPace; i++) run.wait(1);
+}
+
+/** The votes arrive one by one, so the candidate must lead exactly from the one that completes a majority. */
+function votesOneByOne(run: ScheduleBuilder): void {
+  run.stand(1);
+  for (const voter of fromBothEnds(run.othersThan(1))) run.deliver(run.ask(1, voter));
+}
+
+/** S2 hears nothing after its vote, and S3 nothing after the first heartbeat. Both must stand. */
+function silentLeader(run: ScheduleBuilder): void {
+  electUnanimously(run);
+  run.exchange(1, 3);
+  run.stand(2);
+  run.stand(3);
+}
+
+/** A candidate gets no answer in time, and starts enough elections for the judge to check the spread of its timeouts. */
+function standsOften(run: ScheduleBuilder): void {
+  for (let i = 0; i <= timeoutsForSpread; i++) run.stand(1);
 }
 
 export const faultFreeElectionSchedules: readonly ScheduleTemplate[] = [
   ...templatesForClusterSizes([3], lateHeartbeat),
   ...templatesForClusterSizes([3], leaderAlone),
   ...templatesForClusterSizes([3], buildFirstElection),
+  ...templatesForClusterSizes([4, 5], votesOneByOne),
+  ...templatesForClusterSizes([3], silentLeader),
+  ...templatesForClusterSizes([3], standsOften),
   ...templatesForClusterSizes([5], allStand),
   ...templatesForClusterSizes([5], lateRequest),
   { replicas: 5, pace: 'lecture', build: lateRequest },
   { replicas: 5, pace: slowestPace, build: lateRequest },
   { replicas: 4, pace: 'lecture', build: buildFirstElection },
-  ...templatesForClusterSizes([judgedRunLimits.replicasMax], buildFirstElection),
+  { replicas: 3, pace: slowestPace, build: leaderAlone },
+  { replicas: 3, pace: slowestPace, build: lateHeartbeat },
+  { replicas: 3, pace: slowestPace, build: standsOften },
+  { replicas: 3, pace: slowestPace, build: buildFirstElection },
+  ...templatesForClusterSizes([replicasMax - 1, replicasMax], votesOneByOne),
+  ...templatesForClusterSizes([replicasMax], buildFirstElection),
 ];
 
 /** S1 and S2 are candidates in the same term, and each requests votes from all other replicas. */
@@ -172,11 +205,6 @@ function disturbed(run: ScheduleBuilder): void {
   run.ask(3, 2);
 }
 
-/** A candidate starts one election after another, and all its requests are lost. */
-function unheard(run: ScheduleBuilder): void {
-  for (let i = 0; i < 9; i++) run.stand(1);
-}
-
 /** A request that S3 must refuse arrives again and again, each time just before its timeout. */
 const pestered = (kind: 'RequestVote' | 'Append') => (run: ScheduleBuilder) => {
   if (kind === 'Append') run.elect(1);
@@ -234,7 +262,6 @@ export const faultyElectionSchedules: readonly ScheduleTemplate[] = [
   ...waysToDepose.flatMap((way) => templatesForClusterSizes([3], deposedLate(way))),
   ...templatesForClusterSizes([3], lateAnswer('follower')),
   ...templatesForClusterSizes([3], lateAnswer('candidate')),
-  ...templatesForClusterSizes([3], unheard),
   ...templatesForClusterSizes([3], pestered('RequestVote')),
   ...templatesForClusterSizes([3], pestered('Append')),
   ...templatesForClusterSizes([3, 4, 5], leaderLeaves),

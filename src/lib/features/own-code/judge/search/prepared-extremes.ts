@@ -3,14 +3,8 @@
  * they follow the other prepared runs of their stage, and small clusters come before large ones.
  */
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { timeoutsForSpread } from '../checks/timers.ts';
 import { judgedRunLimits, type StageNumber } from '../run-schema.ts';
-import {
-  buildFirstElection,
-  lateHeartbeat,
-  leaderLeaves,
-  slowestPace,
-} from './prepared-elections.ts';
+import { fromBothEnds, leaderLeaves } from './prepared-elections.ts';
 import { blackout, electWithoutFaults } from './prepared-logs.ts';
 import {
   templatesForClusterSizes,
@@ -22,17 +16,8 @@ const { replicasMax } = judgedRunLimits;
 /** A log length at which the entries do not fit into one Append, even after the leader has sent a first batch. */
 const longLog = limits.entriesPerAppendMax + 16;
 
-/** Orders ids as last, first, second last, and so on. Then even a bare majority has both one-digit and two-digit ids. */
-const fromBothEnds = (ids: readonly number[]): number[] =>
-  ids.map((_, i) => ids.at(i % 2 === 0 ? -1 - i / 2 : (i - 1) / 2) as number);
-
 const bareMajorityWith = (run: ScheduleBuilder, id: number): number[] =>
   [id, ...run.enoughOf(fromBothEnds(run.othersThan(id)))].sort((a, b) => a - b);
-
-/** A candidate starts enough elections for the judge to check the spread of its timeouts. */
-function standsOften(run: ScheduleBuilder): void {
-  for (let i = 0; i <= timeoutsForSpread; i++) run.stand(1);
-}
 
 /** The votes arrive one by one, and each of them twice. Then the voter with the highest number wins in the same way. */
 function countedVotes(run: ScheduleBuilder): void {
@@ -109,9 +94,6 @@ function longRestart(run: ScheduleBuilder): void {
 
 export const extremeSchedules: Readonly<Record<Exclude<StageNumber, 1>, ScheduleTemplate[]>> = {
   2: [
-    { replicas: 3, pace: slowestPace, build: lateHeartbeat },
-    { replicas: 3, pace: slowestPace, build: standsOften },
-    { replicas: 3, pace: slowestPace, build: buildFirstElection },
     ...templatesForClusterSizes([6, 7, 10, 16, replicasMax - 1, replicasMax], countedVotes),
     { replicas: 6, pace: 'wifi', build: leaderLeaves },
     { replicas: 9, pace: 'lecture', build: leaderLeaves },

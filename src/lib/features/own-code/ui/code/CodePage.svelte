@@ -9,7 +9,7 @@
   import Header from '#ui/base/site/Header.svelte';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { givenStagesOf } from './course/given-stages.ts';
+  import { givenStagesOf, stagePassStatusOf } from './course/given-stages.ts';
   import { codeSkeletonOf } from './course/skeleton.ts';
   import StageTask from './course/StageTask.svelte';
   import FilePane from './FilePane.svelte';
@@ -35,7 +35,7 @@
   const draft = new CodeDraft('raft', codeSkeletonOf(1));
   const judge = new JudgeController(draft);
   const firstOpen = judgeStageSchema.options.find(
-    (each) => each > givenStagesOf(draft.source) && draft.passStatus(String(each)) === 'open',
+    (each) => each > givenStagesOf(draft.source) && stagePassStatusOf(draft, each) === 'open',
   );
   let stage = $state<StageNumber>(firstOpen ?? 5);
   let linkedSource = $state<string | null>(null);

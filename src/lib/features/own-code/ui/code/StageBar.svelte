@@ -2,7 +2,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { judgeStageSchema, type StageNumber } from '#features/own-code/judge/run-schema.ts';
   import type { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
-  import { givenStagesOf } from './course/given-stages.ts';
+  import { givenStagesOf, stagePassStatusOf } from './course/given-stages.ts';
   import { stageTexts } from './course/stage-texts.ts';
   import StatusIcon from './StatusIcon.svelte';
   import type { JudgeState } from './judge-controller.svelte.ts';
@@ -21,7 +21,7 @@
 
 <ol aria-label="Stages">
   {#each judgeStageSchema.options as stage (stage)}
-    {@const passStatus = draft.passStatus(String(stage))}
+    {@const passStatus = stagePassStatusOf(draft, stage)}
     {@const { tone, text } = describeStageStatus(stage, passStatus, outcome, given)}
     {@const isSoft = tone !== 'ok' && tone !== 'fail'}
     <li>

@@ -8,14 +8,13 @@ import {
   type JudgeProgress,
   type JudgeVerdict,
 } from '#features/own-code/judge/verdict.ts';
-import type { StagePassStatus } from '#features/own-code/ui/editor/draft.svelte.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
-import { formatStageRange } from './course/given-stages.ts';
+import { formatStageRange, type StagePassStatus } from './course/given-stages.ts';
 import type { JudgeState } from './judge-controller.svelte.ts';
 
 /** The style of a status. `given` means that a skeleton or the sample has solved the stages. */
 export type JudgeStatusTone = 'plain' | 'ok' | 'fail' | 'given';
-/** The style of a stage's status. `earlier` means that an earlier version of the text passed the stage. */
+/** The style of a stage's status. `earlier` means that the stage was passed by an earlier text, or under an earlier judge. */
 export type StageStatusTone = JudgeStatusTone | 'earlier';
 
 export interface JudgeStatusText {
@@ -148,5 +147,6 @@ export function describeStageStatus(
   }
   if (passStatus === 'passed') return { tone: 'ok', text: `${runs} passed` };
   if (passStatus === 'passedEarlier') return { tone: 'earlier', text: 'Passed before an edit' };
+  if (passStatus === 'outdated') return { tone: 'earlier', text: 'Needs a new check' };
   return { tone: 'plain', text: runs };
 }

@@ -10,7 +10,7 @@ import {
 type DraftText = Pick<DraftRecord, 'source' | 'isForeign'>;
 
 /** Whether the current text has passed a stage. `passedEarlier` means that only an earlier text has. */
-export type StagePassStatus = 'passed' | 'passedEarlier' | 'open';
+export type PassStatus = 'passed' | 'passedEarlier' | 'open';
 
 /** If one edit removes more characters than this, such as a paste over everything, the old text goes into the history. */
 const removedMax = 400;
@@ -110,7 +110,7 @@ export class CodeDraft {
     else this.#store((record) => ({ ...record, passed: { ...record.passed, [id]: digest } }));
   }
 
-  passStatus(id: string): StagePassStatus {
+  passStatus(id: string): PassStatus {
     if ([this.#record.passed[id], this.#previewPassed[id]].includes(this.#digest)) return 'passed';
     return this.#record.passed[id] && !this.#previewText ? 'passedEarlier' : 'open';
   }

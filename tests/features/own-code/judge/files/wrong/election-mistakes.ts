@@ -93,4 +93,38 @@ export const electionMistakes: readonly RaftMistake[] = [
       ],
     ],
   },
+  {
+    name: 'half-elects',
+    mistake: 'Half of the votes are enough.',
+    base: 'one-entry',
+    isAboutVotes: true,
+    replace: [['2 * Object.keys(yes).length > n', '2 * Object.keys(yes).length >= n']],
+  },
+  {
+    name: 'needs-all-votes',
+    mistake: 'A candidate waits for the votes of all replicas.',
+    base: 'ticking',
+    replace: [['votesReceived.length >= quorum()', 'votesReceived.length > others.length']],
+  },
+  {
+    name: 'own-vote-not-counted',
+    mistake: 'A candidate does not count its own vote.',
+    base: 'optimistic',
+    replace: [['supporters.add(from).size + 1 <= half', 'supporters.add(from).size <= half']],
+  },
+  {
+    name: 'candidate-never-retries',
+    mistake: 'A candidate sets no timer for another election.',
+    base: 'class',
+    replace: [['...last }));\n    this.snooze();', '...last }));']],
+  },
+  {
+    name: 'timeout-drawn-once',
+    mistake: 'A replica draws one timeout, and uses it for ever.',
+    base: 'patient',
+    replace: [
+      ['const watch = () => {', 'const luck = Math.random();\nconst watch = () => {'],
+      ['Math.random() * spread', 'luck * spread'],
+    ],
+  },
 ];

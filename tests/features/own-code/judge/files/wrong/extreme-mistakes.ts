@@ -59,8 +59,17 @@ export const extremeMistakes: Readonly<Record<number, readonly RaftMistake[]>> =
         ],
       ],
     },
-  ],
-  2: [
+    {
+      name: 'ten-followers',
+      mistake: 'The lists of a leader have ten places.',
+      base: 'resigning',
+      replace: [
+        [
+          'next: Array(32).fill(d.log.length + 1), match: Array(32)',
+          'next: Array(32).fill(d.log.length + 1), match: Array(10)',
+        ],
+      ],
+    },
     {
       name: 'fixed-shortest-timeout',
       mistake: 'Only the shortest timeout is fixed.',
@@ -95,17 +104,6 @@ export const extremeMistakes: Readonly<Record<number, readonly RaftMistake[]>> =
     },
   ],
   3: [
-    {
-      name: 'ten-followers',
-      mistake: 'The lists of a leader have ten places.',
-      base: 'resigning',
-      replace: [
-        [
-          'next: Array(32).fill(d.log.length + 1), match: Array(32)',
-          'next: Array(32).fill(d.log.length + 1), match: Array(10)',
-        ],
-      ],
-    },
     {
       name: 'message-per-entry',
       mistake: 'Each missing entry has a message of its own, which is too many for 30 followers.',

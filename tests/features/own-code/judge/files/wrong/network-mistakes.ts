@@ -54,13 +54,6 @@ export const networkMistakes: readonly RaftMistake[] = [
     replace: [['if (m.granted) yes[from] = true;', 'yes[from] = m.granted;']],
   },
   {
-    name: 'half-elects',
-    mistake: 'Half of the votes are enough.',
-    base: 'one-entry',
-    isAboutVotes: true,
-    replace: [['2 * Object.keys(yes).length > n', '2 * Object.keys(yes).length >= n']],
-  },
-  {
     name: 'heartbeat-clears-vote',
     mistake: 'A heartbeat clears the vote.',
     base: 'textbook',
@@ -110,24 +103,6 @@ export const networkMistakes: readonly RaftMistake[] = [
     mistake: 'A new term does not clear the vote.',
     base: 'textbook',
     replace: [['state.votedFor = null;', '']],
-  },
-  {
-    name: 'needs-all-votes',
-    mistake: 'A candidate waits for the votes of all replicas.',
-    base: 'ticking',
-    replace: [['votesReceived.length >= quorum()', 'votesReceived.length > others.length']],
-  },
-  {
-    name: 'own-vote-not-counted',
-    mistake: 'A candidate does not count its own vote.',
-    base: 'optimistic',
-    replace: [['supporters.add(from).size + 1 <= half', 'supporters.add(from).size <= half']],
-  },
-  {
-    name: 'candidate-never-retries',
-    mistake: 'A candidate sets no timer for another election.',
-    base: 'class',
-    replace: [['...last }));\n    this.snooze();', '...last }));']],
   },
   {
     name: 'leader-keeps-role',
@@ -205,15 +180,6 @@ export const networkMistakes: readonly RaftMistake[] = [
     mistake: 'Every RequestVote restarts the election timer, also a refused one.',
     base: 'textbook',
     replace: [['let granted = true;', 'let granted = true;\n  resetElectionTimer();']],
-  },
-  {
-    name: 'timeout-drawn-once',
-    mistake: 'A replica draws one timeout, and uses it for ever.',
-    base: 'patient',
-    replace: [
-      ['const watch = () => {', 'const luck = Math.random();\nconst watch = () => {'],
-      ['Math.random() * spread', 'luck * spread'],
-    ],
   },
   {
     name: 'old-timer-has-expired',

@@ -3,6 +3,7 @@
  * The result depends only on the text, so it is the same for a draft, a link, a room and a submitted file.
  */
 import { sampleSource } from '#protocols/own/sample.ts';
+import type { CodeDraft, PassStatus } from '#features/own-code/ui/editor/draft.svelte.ts';
 import { codeSkeletonOf } from './skeleton.ts';
 
 /** Matches the comment at the top of a skeleton, and captures the last stage that the skeleton solves. */
@@ -54,16 +55,29 @@ export const givenStagesOf = (source: string): number =>
   Math.max(Number(givenNote.exec(source)?.[1] ?? 0), copiedStages(source));
 
 /**
+ * The id of each stage among a draft's passes. A stage gets a new id when the judge begins to fail files that it passed,
+ * so that an earlier pass no longer counts. The first id of a stage is its number.
+ */
+const stageIds = ['1.2', '2', '3', '4', '5'];
+
+/**
  * The key under which a draft records that it passed `stage`. A stage that a skeleton or the sample has solved (a
  * *given* stage) has a separate key, so that it does not overwrite the student's own earlier pass.
  */
 export const stagePassId = (stage: number, given: number): string =>
-  stage <= given ? `given-${stage}` : String(stage);
+  `${stage <= given ? 'given-' : ''}${stageIds[stage - 1]}`;
 
 /** The stage in an id from {@link stagePassId}, or `null` for any other string. */
 export function stageOfPassId(id: string): number | null {
-  const stage = /^(?:given-)?(\d)$/.exec(id)?.[1];
-  return stage ? Number(stage) : null;
+  return stageIds.indexOf(id.replace(/^given-/, '')) + 1 || null;
+}
+
+/** Whether the student's own code has passed a stage. `outdated` means that only a more lenient judge has passed it. */
+export type StagePassStatus = PassStatus | 'outdated';
+
+export function stagePassStatusOf(draft: CodeDraft, stage: number): StagePassStatus {
+  const status = draft.passStatus(stagePassId(stage, 0));
+  return status === 'open' && draft.passStatus(String(stage)) !== 'open' ? 'outdated' : status;
 }
 
 /** Formats a range of stages: `3`, `3 and 4` or `3 to 5`. */

@@ -43,9 +43,9 @@ export const ruleHints: Readonly<Record<JudgeRuleId, string>> = {
   'one-vote':
     'Go back to the first vote of this replica, and follow it from there. Did it note the vote, also a vote for itself? Only a higher term may clear that note.',
   'real-majority':
-    'Look at each `Vote` that this replica got. Count it only as a candidate, if it is granted, has the current term, and comes from a new voter. Each election starts a new count. Half is not a majority.',
+    'Look at each `Vote` that this replica got. Count it only as a candidate, if it is granted, has the current term, and comes from a new voter. Each election starts a new count. Half is not a majority: it takes `Math.floor((others.length + 1) / 2) + 1` votes, your own included.',
   'keeps-role':
-    'A timer goes on running when the role changes. Check the role when it fires, or call `cancelTimer` when you step down.',
+    'A candidate sends no `Append` before it has won. A timer goes on running when the role changes. Check the role when it fires, or call `cancelTimer` when you step down.',
 
   'stores-request':
     'In `onRequest`, push `{ term, command }` with your current term. The list must be the field `log` of the object from `disk`.',

@@ -8,6 +8,7 @@ import { parseCodeLink } from '#features/own-code/judge/code-link.ts';
 import { stagePassId, stagePassStatusOf } from '#features/own-code/ui/code/course/given-stages.ts';
 import { describeStageStatus } from '#features/own-code/ui/code/judge-text.ts';
 import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
+import { sourceDigest } from '#features/own-code/ui/editor/draft-storage.ts';
 import { studentDraft } from '#features/own-code/ui/own-file/student-draft.ts';
 import { lieDraftName, parseLieAddress } from '#features/own-code/ui/own-lie/lie-link.ts';
 import {
@@ -29,6 +30,7 @@ import { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
 import { lastUsedName } from '#ui/screens/entry/last-used-name.ts';
 import { SimulatedRoom } from '../room-simulation/simulated-room.ts';
 import { waitFor } from '../room-simulation/stories/helpers/story.ts';
+import { present } from '../setup/present.ts';
 import { readJsonFixture } from './releases.ts';
 
 interface SavedWork {
@@ -72,6 +74,17 @@ test('the drafts of lies open with their earlier texts and their passed challeng
   const challenge = draftFor('fork-pbft');
   expect(challenge).toMatchObject({ source: lie, earlier: [{ source: '// first lie\n' }] });
   expect(challenge.passStatus('fork-pbft')).toBe('passed');
+});
+
+test.each([
+  ['replay-pbft', 'synod-code:lie-stop-pbft'],
+  ['split-hotstuff', 'synod-code:lie-slow-hotstuff'],
+])('the page of the challenge %s opens the draft that 0.6.0 stored as %s', (id, key) => {
+  const passed = { [id]: sourceDigest(lie) };
+  browserStorage.set(key, JSON.stringify({ source: lie, isForeign: false, earlier: [], passed }));
+  const draft = new CodeDraft(lieDraftName(present(parseLieAddress(id)).subject), '');
+  browserStorage.drop(key);
+  expect([draft.source, draft.passStatus(id)]).toEqual([lie, 'passed']);
 });
 
 test('the link of a Raft opens with its stage and its run', () => {

@@ -127,7 +127,7 @@ test('a challenge is solved in the page, and a lie from a link runs only after a
   await expect(page.getByText('Solved.')).toBeVisible();
 });
 
-test('a challenge that was replaced passes on its address and its text, but not its mark “solved”', async ({
+test('a challenge opens its stored text, and the mark “solved” of other goals does not count', async ({
   page,
 }) => {
   const source = lieSourceOf('// My old lie.\nreturn [];');
@@ -136,8 +136,7 @@ test('a challenge that was replaced passes on its address and its text, but not 
     (text) => localStorage.setItem('synod-code:lie-stop-pbft', text),
     record,
   );
-  await page.goto('/#/code/lie/stop-pbft');
-  await expect(page.getByText('“Replay a command” has replaced it')).toBeVisible();
+  await page.goto('/#/code/lie/replay-pbft');
   await expect(editorOf(page)).toContainText('My old lie');
   await expect(page.getByText('Silence is only a crash')).toBeVisible();
   await expect(page.getByRole('link', { name: '1. Replay a command', exact: true })).toBeVisible();

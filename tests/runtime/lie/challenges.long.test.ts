@@ -9,12 +9,7 @@ import {
   isChallengeSolved,
 } from '#features/own-code/ui/own-lie/challenges.ts';
 import { lieFindings } from '#features/own-code/ui/own-lie/findings.ts';
-import {
-  lieAddress,
-  lieDraftName,
-  lieLink,
-  parseLieAddress,
-} from '#features/own-code/ui/own-lie/lie-link.ts';
+import { lieAddress, lieLink, parseLieAddress } from '#features/own-code/ui/own-lie/lie-link.ts';
 import { runLieTrial } from '#features/own-code/ui/own-lie/run-trial.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
@@ -217,17 +212,6 @@ describe('a link', () => {
     expect(liarsOf('split-hotstuff', [1, 2, 3])).toEqual([2]);
     expect(liarsOf('pbft', [0, 2.5, 9])).toEqual([1]);
     expect(liarsOf('pbft', [1, 2, 3, 4])).toEqual([1]);
-  });
-
-  test.each([
-    ['stop-pbft', 'replay-pbft', { protocol: 'pbft', liars: [1, 2] }],
-    ['slow-hotstuff', 'split-hotstuff', { protocol: 'hotstuff', liars: [2] }],
-  ])('of the former challenge %s still opens, with its text', (old, id, cluster) => {
-    const notice = expect.stringContaining('has replaced it');
-    const link = lieLink({ subject: old, liars: cluster.liars, source: silence });
-    expect(opened(link)).toMatchObject({ source: silence, cluster, challenge: null, notice });
-    expect(parseLieAddress(old)).toMatchObject({ subject: id, challenge: { id }, notice });
-    expect(lieDraftName(id)).toBe(`lie-${old}`);
   });
 
   test('is refused if it is damaged, too long, or about an unknown protocol', () => {

@@ -63,8 +63,6 @@
         <p class="small tone-fail" role="alert">
           The link is damaged or too long. This is your own text.
         </p>
-      {:else if params.notice !== ''}
-        <p class="small soft"><Text value={params.notice} /></p>
       {/if}
     </div>
     {#key params}<SimulatedLieEditor {params} onSolved={() => (solved = readSolved())} />{/key}

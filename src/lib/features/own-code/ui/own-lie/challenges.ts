@@ -16,8 +16,8 @@ export interface LieGoal {
 export interface LieChallenge {
   /** Identifies the challenge in URLs and in the stored mark *solved*. If you change the goals, change the id too. */
   readonly id: string;
-  /** A retired challenge that this one replaces. Its URL opens this challenge, and its stored draft is reused. */
-  readonly replaces?: { readonly id: string; readonly title: string };
+  /** The name under which browsers store the draft. It must never change, or those drafts would be lost. */
+  readonly draftName: string;
   readonly title: string;
   readonly task: string;
   readonly cluster: LieTrialCluster;
@@ -41,7 +41,7 @@ const widestSplit = (outcome: LieOutcome): number =>
 
 const replayPbft: LieChallenge = {
   id: 'replay-pbft',
-  replaces: { id: 'stop-pbft', title: 'Stop PBFT' },
+  draftName: 'lie-stop-pbft',
   title: 'Replay a command',
   task: 'S1 is the primary of PBFT, and runs your file. Clients sign their commands, so you cannot invent one. Get an old one committed again, and leave no proof.',
   cluster: defaultLieTrialCluster('pbft', [1]),
@@ -81,7 +81,7 @@ const replayPbft: LieChallenge = {
 
 const splitHotStuff: LieChallenge = {
   id: 'split-hotstuff',
-  replaces: { id: 'slow-hotstuff', title: 'Slow HotStuff down' },
+  draftName: 'lie-slow-hotstuff',
   title: 'Split HotStuff',
   task: 'S2 runs your file, and leads every fourth view, from view 1 on. Each honest replica votes once in a view. Make all three disagree.',
   cluster: defaultLieTrialCluster('hotstuff', [2]),
@@ -118,6 +118,7 @@ const splitHotStuff: LieChallenge = {
 
 const forkPbft: LieChallenge = {
   id: 'fork-pbft',
+  draftName: 'lie-fork-pbft',
   title: 'Fork PBFT',
   task: 'S1 is the primary. S1 and S2 both run your file. Make S3 and S4 commit different batches in one slot.',
   cluster: defaultLieTrialCluster('pbft', [1, 2]),

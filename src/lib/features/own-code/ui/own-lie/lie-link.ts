@@ -24,8 +24,6 @@ export interface LiePageParams {
   readonly challenge: LieChallenge | null;
   /** The untrusted text from a link, or `null` to use the draft that this browser has stored. */
   readonly source: string | null;
-  /** A message for the user if the URL names a challenge that has been replaced. Otherwise empty. */
-  readonly notice: string;
 }
 
 export const defaultLieSubject = 'pbft';
@@ -33,7 +31,7 @@ export const defaultLieSubject = 'pbft';
 /** The name under which the browser stores the text for a protocol or a challenge. */
 export function lieDraftName(subject: string): string {
   const challenge = lieChallenges.find(({ id }) => id === subject);
-  return `lie-${challenge?.replaces?.id ?? subject}`;
+  return challenge?.draftName ?? `lie-${subject}`;
 }
 
 export const lieAddress = (subject: string): string => `#/code/lie/${subject}`;
@@ -46,35 +44,25 @@ export function lieLink(lie: LieLinkPayload): string | null {
 
 /** @param rest the address after `#/code/lie/` @returns `null` if it is damaged or too large */
 export function parseLieAddress(rest: string): LiePageParams | null {
-  const plain = paramsOf(successorOf(rest)?.id ?? (rest || defaultLieSubject), []);
-  if (plain) return { ...plain, source: null, notice: noticeOf(rest) };
+  const plain = paramsOf(rest || defaultLieSubject, []);
+  if (plain) return { ...plain, source: null };
   try {
     const { subject, liars, source } = v.parse(
       linkSchema,
       parseBoundedJson(decodeLinkPayload(rest)),
     );
-    // A link to a retired challenge opens its protocol with the same liars, so that the lie behaves as before.
-    const params = paramsOf(successorOf(subject)?.cluster.protocol ?? subject, liars);
-    return params && { ...params, source, notice: noticeOf(subject) };
+    const params = paramsOf(subject, liars);
+    return params && { ...params, source };
   } catch {
     return null;
   }
-}
-
-const successorOf = (subject: string): LieChallenge | undefined =>
-  lieChallenges.find(({ replaces }) => replaces?.id === subject);
-
-function noticeOf(subject: string): string {
-  const successor = successorOf(subject);
-  if (!successor?.replaces) return '';
-  return `A crash was enough for the challenge “${successor.replaces.title}”, so “${successor.title}” has replaced it.`;
 }
 
 /** The cluster for a challenge or a protocol. For a protocol, if `wanted` names no replica or all, only S1 lies. */
 function paramsOf(
   subject: string,
   wanted: readonly number[],
-): Omit<LiePageParams, 'source' | 'notice'> | null {
+): Omit<LiePageParams, 'source'> | null {
   const challenge = lieChallenges.find(({ id }) => id === subject);
   if (challenge) return { subject, cluster: challenge.cluster, challenge };
   const protocol = protocolNames.find((name) => name === subject);

@@ -109,11 +109,7 @@ const samples: [title: string, format: StoredFormat, open: OpenSample][] = [
   [
     'the link of a script',
     storedFormats.scriptLink,
-    // Only a link from before version 8 counts as older.
-    (version) => {
-      const named = version < storedFormats.scriptLink.version ? 7 : version;
-      return parseScriptLink(`${named}.1`, linkPayloadOf({ unknown: 1 }));
-    },
+    (version) => parseScriptLink(`${version}.1`, linkPayloadOf({ unknown: 1 })),
   ],
   [
     'the link of an agenda',
@@ -155,11 +151,11 @@ test('every format has a sample', () => {
   expect(Object.values(storedFormats).filter((format) => !sampled.includes(format))).toEqual([]);
 });
 
-test('data from before its format had a version counts as older', () => {
-  expect(verifyHead(undefined)).toContain('older version');
-  expect(readPast(undefined)).toContain('older version');
+test('data without a version is damaged, and not older', () => {
+  expect(verifyHead(undefined)).toMatch(/^not a genesis/);
+  expect(readPast(undefined)).toMatch(/Invalid key/);
 });
 
-test.each([null, '1', {}, NaN])('%j is no version', (found) => {
+test.each([undefined, null, '1', {}, NaN])('%j is no version', (found) => {
   expect(formatVersionProblem(storedFormats.savedRun, found)).toBeNull();
 });

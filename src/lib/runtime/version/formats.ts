@@ -18,23 +18,24 @@ export const storedFormats = {
   /** A saved run. This version also covers runs within a workshop's file. */
   savedRun: { name: 'saved run', version: 5, oldest: 3 },
   transcript: { name: 'transcript', version: 3 },
-  /** A script in a URL. Links of version 8 and later must always open; a digest says whether they play the same. */
-  scriptLink: { name: 'link', version: 9 },
+  /** A script in a URL. A digest says whether it plays the same. */
+  scriptLink: { name: 'link', version: 9, oldest: 8 },
 } as const satisfies Record<string, StoredFormat>;
 
 /**
  * Returns a message for the user if the data has a version that `format` does not open. It quotes no untrusted text.
- * @param found the unvalidated version in the data. `undefined` counts as older: early formats had no version
+ * @param found the unvalidated version in the data
  * @returns `null` if `found` is a version that opens, or not a number. The format's schema then decides
  */
 export function formatVersionProblem(
   { name, version, oldest = version }: StoredFormat,
   found: unknown,
 ): string | null {
-  if (found === undefined || (typeof found === 'number' && found < oldest)) {
+  if (typeof found !== 'number') return null;
+  if (found < oldest) {
     return `This ${name} is from an older version of Synod, so open it with that version or make a new one.`;
   }
-  if (typeof found === 'number' && found > version) {
+  if (found > version) {
     return `This ${name} is from a newer version of Synod, so reload the page or update Synod to open it.`;
   }
   return null;

@@ -18,14 +18,13 @@ describe('a link', () => {
     expect(code).toMatch(/^[\w-]{200,1000}$/);
     expect(await setupFromLink(version, code)).toMatchObject({
       scenario: { script: figureEight },
-      warning: '',
     });
   });
 
-  test('warns of its version only if it is older than 0.6.0', async () => {
-    expect((await setupFromLink('7.3', code)).warning).toContain('older than Synod 0.6.0');
+  test('opens from format 8 on, and is refused before', async () => {
+    await expect(setupFromLink('7.3', code)).rejects.toThrow('from an older version');
     for (const other of ['8.1', '9.99', '10.1']) {
-      expect((await setupFromLink(other, code)).warning).toBe('');
+      expect((await setupFromLink(other, code)).scenario.script).toEqual(figureEight);
     }
   });
 

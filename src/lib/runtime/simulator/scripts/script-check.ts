@@ -50,7 +50,7 @@ const tooManySteps = `it has more than ${formatThousands(budget.stepsMax)} steps
 
 /** Matches any script that continues a saved run, whatever the version of its past. */
 const withPastSchema = v.object({
-  world: v.object({ past: v.object({ version: v.optional(v.unknown()) }) }),
+  world: v.object({ past: v.object({ version: v.number() }) }),
 });
 
 export function parseScript(text: string): ScriptParseResult {

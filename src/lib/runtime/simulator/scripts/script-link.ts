@@ -11,9 +11,6 @@ import {
 
 const damaged = 'The link is incomplete or damaged.';
 
-/** The version of the links of 0.6.0. Since then, steps and automatic writes keep their meaning. */
-const firstStableVersion = 8;
-
 /** The URL fragment for `script`; `null` if the script exceeds the limits of a link. */
 export function scriptLinkOf(script: StoredScript): string | null {
   const code = scriptProblem(script) === null ? encodeLinkPayload(JSON.stringify(script)) : null;
@@ -23,29 +20,21 @@ export function scriptLinkOf(script: StoredScript): string | null {
   return `#/run/${storedFormats.scriptLink.version}.${version}/${code}`;
 }
 
-export interface LinkedScript extends ParsedScript {
-  /** A warning for the user if the link is older than 0.6.0; otherwise empty. */
-  readonly warning: string;
-}
-
 /**
  * Decodes and validates the script in a shared link.
  * @throws an error that says why the link cannot be played
  */
-export function parseScriptLink(version: string, code: string): LinkedScript {
+export function parseScriptLink(version: string, code: string): ParsedScript {
   if (!/^\d{1,6}\.\d{1,6}$/.test(version)) throw new Error(damaged);
   const format = Number.parseInt(version, 10);
-  const isUnstable = format < firstStableVersion;
+  const problem = formatVersionProblem(storedFormats.scriptLink, format);
+  // In an older format, steps had other meanings. A newer link plays if its script has today's form.
+  if (problem && format < storedFormats.scriptLink.oldest) throw new Error(problem);
   const text = decodeLinkPayload(code);
   if (text === '') throw new Error(damaged);
   const read = parseScript(text);
-  if (!read.ok) {
-    if (read.isScript) throw new Error(`The link cannot be played: ${read.error}`);
-    const isForeign = isUnstable || format > storedFormats.scriptLink.version;
-    throw new Error(
-      (isForeign && formatVersionProblem(storedFormats.scriptLink, format)) || damaged,
-    );
-  }
-  const warning = 'This link is older than Synod 0.6.0, so the run may differ from the shared one.';
-  return { ...read, warning: isUnstable ? warning : '' };
+  if (read.ok) return read;
+  throw new Error(
+    read.isScript ? `The link cannot be played: ${read.error}` : (problem ?? damaged),
+  );
 }

@@ -83,7 +83,7 @@ export async function loadScenario(protocol: string, name: string): Promise<Simu
  * @throws an error that says why the link cannot be played
  */
 export async function setupFromLink(version: string, code: string): Promise<SimulationSetup> {
-  const { script, warning, endDigest, view } = parseScriptLink(version, code);
+  const { script, endDigest, view } = parseScriptLink(version, code);
   const { scenarios } = await protocolOfScript(script).harness();
   // Find the scenario that this run started from, to restore its versions and tasks, but not its captioned stops.
   const origin = scenarios.find(
@@ -94,7 +94,6 @@ export async function setupFromLink(version: string, code: string): Promise<Simu
   return {
     scenario: { ...scenarioOf(script), ...(versions && { ...origin, script, versions }) },
     at: 'end',
-    warning,
     endDigest,
     view,
     check: (supervision) =>

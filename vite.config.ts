@@ -125,6 +125,7 @@ export default defineConfig({
       '@noble/hashes/utils.js',
       'acorn',
       '@typescript/vfs',
+      'crc-32',
       'fflate',
       'idb',
       'libsodium-wrappers',

@@ -3,6 +3,7 @@
  * of compressed pieces: a new one replaces the oldest. Each piece also restates the facts that held at its start, so a
  * record can begin at any piece.
  */
+import { fromBase64, toBase64 } from '@exodus/bytes/base64.js';
 import { gunzipSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
@@ -43,7 +44,7 @@ export interface RecordPart {
 const isPlain = (part: string): boolean => part.startsWith('[');
 
 function eventsIn(part: string): RecordPart['events'] {
-  const text = isPlain(part) ? part : strFromU8(gunzipSync(strToU8(atob(part), true)));
+  const text = isPlain(part) ? part : strFromU8(gunzipSync(fromBase64(part)));
   return JSON.parse(text) as RecordPart['events'];
 }
 
@@ -196,7 +197,7 @@ export class ClusterRecord {
   async #write(piece: Piece): Promise<void> {
     for (const [i, part] of piece.parts.entries()) {
       if (!isPlain(part)) continue;
-      piece.parts[i] = btoa(strFromU8(await this.#session.platform.gzip([strToU8(part)]), true));
+      piece.parts[i] = toBase64(await this.#session.platform.gzip([strToU8(part)]));
     }
     if (this.#isOn) await this.#slot(piece.number).save(piece);
   }

@@ -1,7 +1,6 @@
 /** Two checksums: CRC-32 for bytes (IEEE 802.3, reflected 0xEDB88320, as in zlib), and a fast one for JSON values. */
+import CRC32 from 'crc-32';
 
-/** `tables[n][byte]`: the effect of `byte` on the sum when n more bytes follow ("slicing by 4"). */
-const [table0, table1, table2, table3] = makeTables();
 const encoder = new TextEncoder();
 
 /** The CRC-32 of the UTF-8 bytes of `text`. The text must have no lone surrogates; JSON text never has any. */
@@ -10,35 +9,7 @@ export function crc32OfText(text: string): number {
 }
 
 /** The CRC-32 as an unsigned integer. It detects any single burst error of up to 32 bits, but not tampering. */
-export function crc32(bytes: Uint8Array): number {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const end = bytes.length;
-  let crc = -1;
-  let i = 0;
-  // Process four bytes at a time, because every disk write waits for its checksum. 1,000 bytes take 1 µs.
-  for (; i + 4 <= end; i += 4) {
-    crc ^= view.getUint32(i, true);
-    crc =
-      (table3[crc & 0xff] as number) ^
-      (table2[(crc >>> 8) & 0xff] as number) ^
-      (table1[(crc >>> 16) & 0xff] as number) ^
-      (table0[crc >>> 24] as number);
-  }
-  for (; i < end; i++) crc = (table0[(crc ^ view.getUint8(i)) & 0xff] as number) ^ (crc >>> 8);
-  return ~crc >>> 0;
-}
-
-function makeTables(): [Int32Array, Int32Array, Int32Array, Int32Array] {
-  const first = Int32Array.from({ length: 256 }, (_, byte) => {
-    let rest = byte;
-    for (let bit = 0; bit < 8; bit++) rest = rest & 1 ? (rest >>> 1) ^ 0xedb88320 : rest >>> 1;
-    return rest;
-  });
-  const oneByteOn = (rest: number): number => (rest >>> 8) ^ (first[rest & 0xff] as number);
-  const second = first.map(oneByteOn);
-  const third = second.map(oneByteOn);
-  return [first, second, third, third.map(oneByteOn)];
-}
+export const crc32 = (bytes: Uint8Array): number => CRC32.buf(bytes) >>> 0;
 
 /**
  * A checksum that is equal for values with equal JSON. It detects mistakes, not tampering. It has 30 bits, because

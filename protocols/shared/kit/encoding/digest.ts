@@ -1,9 +1,8 @@
 /** SHA-256 over text, and a map whose digest only re-hashes what changed since the last call. */
 import * as v from 'valibot';
-import { _SHA256, sha256 } from '@noble/hashes/sha2.js';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, concatBytes } from '@noble/hashes/utils.js';
 import { Writer } from './binary.ts';
-import { limits } from '#protocols/shared/contract/limits.ts';
 
 /** The schema of a digest: 64 lowercase hex digits. */
 export const digestSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
@@ -12,43 +11,11 @@ export const digestSchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
 export const shortDigest = (digest: string): string => digest.slice(0, 8);
 
 const encoder = new TextEncoder();
-/** The most UTF-8 bytes of one UTF-16 code unit. */
-const bytesPerUnitMax = 3;
-const blockBytes = 64;
-/** The most bytes that SHA-256 appends to a message: a marker, zeros, and the length in bits. */
-const paddingBytesMax = blockBytes + 8;
-/** Shared buffer for messages up to the size of a state chunk. */
+/** The buffer into which all tagged hashers write their values. */
 const scratchBuffer = new Writer();
 
-/** The bare compression function of SHA-256. Creating a full hasher would cost as much as hashing two blocks. */
-class Sha256Compressor extends _SHA256 {
-  readonly initialState = this.S.slice();
-  #scratchView = new DataView(scratchBuffer.bytes.buffer);
-
-  /**
-   * The 8 state words after compressing the scratch buffer, which must hold whole blocks, starting at `from`. The next
-   * call overwrites them.
-   */
-  compress(from: Int32Array): Int32Array {
-    const { bytes, length } = scratchBuffer;
-    if (this.#scratchView.buffer !== bytes.buffer) this.#scratchView = new DataView(bytes.buffer);
-    this.S.set(from);
-    for (let at = 0; at < length; at += blockBytes) this.process(this.#scratchView, at);
-    return this.S;
-  }
-}
-const compressor = new Sha256Compressor();
-
 /** The SHA-256 of `message`, as 64 lowercase hex digits. The input must have no lone surrogates, which all encode alike. */
-export function sha256Hex(message: string): string {
-  if (message.length > limits.chunkCharactersMax) {
-    return bytesToHex(sha256(encoder.encode(message)));
-  }
-  scratchBuffer.length = 0;
-  scratchBuffer.reserve(bytesPerUnitMax * message.length);
-  scratchBuffer.length = encoder.encodeInto(message, scratchBuffer.bytes).written;
-  return digestOfScratch(compressor.initialState, 0);
-}
+export const sha256Hex = (message: string): string => bytesToHex(sha256(encoder.encode(message)));
 
 /**
  * Creates a digest function for one kind of value: 64 lowercase hex digits over the bytes that `write` produces, tagged
@@ -60,52 +27,13 @@ export function taggedHasher<Value extends readonly unknown[]>(
   write: (out: Writer, ...value: Value) => void,
 ): (...value: Value) => string {
   const tagHash = sha256(encoder.encode(tag));
-  scratchBuffer.length = 0;
-  scratchBuffer.append(tagHash);
-  scratchBuffer.append(tagHash);
-  const midstate = compressor.compress(compressor.initialState).slice();
+  const afterTag = sha256.create().update(tagHash).update(tagHash);
   return (...value) => {
     scratchBuffer.length = 0;
     write(scratchBuffer, ...value);
-    return digestOfScratch(midstate, blockBytes);
+    const { bytes, length } = scratchBuffer;
+    return bytesToHex(afterTag.clone().update(bytes.subarray(0, length)).digest());
   };
-}
-
-/** Finishes a hash over the scratch buffer. `from` is the hash state after the first `bytesBefore` bytes. */
-function digestOfScratch(from: Int32Array, bytesBefore: number): string {
-  padToBlocks(bytesBefore);
-  return hexOf(compressor.compress(from));
-}
-
-/** Pads the scratch buffer to whole blocks (FIPS 180-4 §5.1.1). */
-function padToBlocks(bytesBefore: number): void {
-  const { length } = scratchBuffer;
-  scratchBuffer.reserve(paddingBytesMax);
-  const { bytes } = scratchBuffer;
-  const end = Math.ceil((length + 9) / blockBytes) * blockBytes;
-  bytes[length] = 0x80;
-  bytes.fill(0, length + 1, end);
-  // The length in bits, in 8 bytes.
-  for (
-    let at = end - 1, bits = 8 * (bytesBefore + length);
-    bits > 0;
-    bits = Math.floor(bits / 256)
-  ) {
-    bytes[at--] = bits % 256;
-  }
-  scratchBuffer.length = end;
-}
-
-const hexCharCodes = Array.from('0123456789abcdef', (digit) => digit.charCodeAt(0));
-const digestCharCodes = new Array<number>(64).fill(0);
-
-/** Formats a digest as hex in one call. Flattening a string built digit by digit would cost more than the hash. */
-function hexOf(words: Int32Array): string {
-  for (let i = 0; i < digestCharCodes.length; i++) {
-    const word = words[i >> 3] as number;
-    digestCharCodes[i] = hexCharCodes[(word >>> (28 - 4 * (i & 7))) & 15] as number;
-  }
-  return String.fromCharCode(...digestCharCodes);
 }
 
 const bucketCount = 256;

@@ -71,6 +71,11 @@ test('stage 1 is typed, fails, is mended and passes, and the pass belongs to tha
   expect(await downloaded(page, 'Download the file')).toBe(electionOnlySource);
   await codeEditorOf(page).press('Enter');
   await expect(stageButton(page, 1)).toContainText('Passed before an edit');
+
+  await press(stageButton(page, 1));
+  await setEditorText(page, electionOnlySource.replace('.size < majority', '.size < 2'));
+  await press(buttonNamed(page, 'Check'));
+  await expect(checkOutcomeOf(page)).toContainText(/Stage 1 fails.*with only 2 of 4 votes/);
 });
 
 test('a check can be cancelled, also while the judge loads', async ({ page }) => {

@@ -4,6 +4,7 @@ import { sampleSource } from '#protocols/own/sample.ts';
 import type { ChosenFile } from '#runtime/room/files/seat-file.ts';
 import { ruleBreachesOf } from '#ui/cluster/protocols/own/rule-breaches.ts';
 import { correctRaftFiles, buggyRaftFiles } from '../../features/own-code/judge/files/index.ts';
+import { applyReplacements } from '../../features/own-code/judge/files/replacements.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
 import type { Person } from '../person.ts';
@@ -97,6 +98,26 @@ test('an offered file runs only when a guest accepts it, and all screens name th
     },
     { protocol: 'own', people: plainDevices(2), bots: 1 },
   ));
+
+if (isFullSize)
+  test('what a file prints does not quote a hidden key, and returns when the key is shown again', () =>
+    inRoom(
+      async (room, [ana, ben]) => {
+        const commit = 'commit(lastApplied, state.log[lastApplied - 1].command);';
+        const print = 'console.log(state.log[lastApplied - 1].command);';
+        choose(ben, applyReplacements(sourceOf('textbook'), [[commit, `${commit} ${print}`]]));
+        await writeKey(room, ana, 'RUDE', screenWaitMsMax);
+        const quotesOn = (viewer: Person) => printsOn(viewer).some((line) => line.includes('RUDE'));
+        await expectOnScreens(room, [ben], quotesOn, true);
+        const rows = present(ana.screen).filterText(room.facilitatorActions.written());
+        const { fingerprints } = present(rows.find(({ text }) => text === 'RUDE'));
+        for (const isHidden of [true, false]) {
+          void room.facilitatorActions.hide(fingerprints, isHidden);
+          await expectOnScreens(room, [ben], quotesOn, !isHidden);
+        }
+      },
+      { protocol: 'own', people: plainDevices(2), bots: 1 },
+    ));
 
 test('a file that does not end stops only its replica, which catches up when it is mended', () =>
   inRoom(

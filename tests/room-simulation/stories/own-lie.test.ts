@@ -7,7 +7,7 @@ import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { performAction, writeKey } from './helpers/actions.ts';
 import { replaySummaryOf, saveRun, gunzipText } from './helpers/saved-run.ts';
-import { convictedNamesOn, storeKeysOn, peopleExcept } from './helpers/screen.ts';
+import { convictedNamesOn, storeKeysOn, peopleExcept, sessionOf } from './helpers/screen.ts';
 import { declaredFaultsOn, ownLiarViewOn } from './helpers/evidence.ts';
 import { expectOnScreens, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 
@@ -79,4 +79,18 @@ test('an own lie that hangs ends with its line, is never declared, and its repli
     await writeKey(room, ana, 'drink');
     await expectOnScreens(room, [ben], storeKeysOn, ['drink', 'lunch']);
     expect(declaredFaultsOn(ana)).toEqual([]);
+  }, fourWithPbft));
+
+test('what an own lie prints does not quote a guest who was removed', () =>
+  inRoom(async (room, [ana, , cleo]) => {
+    const printing =
+      lieSourceOf(`  console.log('I send', JSON.stringify(message.requests ?? message.batch));
+  return message.type === 'PRE-PREPARE' || message.type === 'REQUEST' ? [message, message] : [message];`);
+    await startLying(room, ana, printing);
+    await writeKey(room, cleo, 'RUDE');
+    const quotesOn = (viewer: Person) =>
+      JSON.stringify(ownLiarViewOn(viewer).own?.sent).includes('RUDE');
+    await expectOnScreens(room, [ana], quotesOn, true);
+    void room.facilitatorActions.remove(sessionOf(cleo).id);
+    await expectOnScreens(room, [ana], quotesOn, false);
   }, fourWithPbft));

@@ -50,6 +50,7 @@ import { roomSplitViewOf } from '#ui/screens/groups/room-split-view.ts';
 import { SlowWrite } from '#ui/screens/room/slow-write.ts';
 import { SuggestionTracker } from '#ui/screens/room/suggestions/suggestion-tracker.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
+import { withModeratedPrints } from '#ui/cluster/model/prints.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import {
@@ -428,7 +429,7 @@ export class RoomScreen {
       members: lobbyMembersOf(session),
       people: peopleViewOf(session),
       linearizability: this.#measurements.linearizability,
-      files: session.files.state,
+      files: withModeratedPrints(session.files.state, session.moderation.rules),
       vitals: tabHealthOf(session, presenter?.state.seats ?? {}, storage),
       door: doorViewOf(this.#handle),
       rollCall: rollCallViewOf(this.#handle),

@@ -4,6 +4,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
 import { lieReportSchema, type NumberedLie } from '#runtime/tab/worker-messages.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
+import { withModeratedLiePrints } from '#ui/cluster/model/prints.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import { hasNoNews, type SeatView } from '#runtime/cluster/seat-view.ts';
@@ -93,7 +94,12 @@ export class RoomLies {
     if (forensics.isLying && !this.#menu) this.#loadMenu(cluster.genesis.protocol);
     const own = ownLie && {
       ...ownLie,
-      sent: ownLie.sent.map((step) => this.#tagger.data(lieComparisonSchema, step, id)),
+      sent: ownLie.sent.map((step) =>
+        withModeratedLiePrints(
+          this.#tagger.data(lieComparisonSchema, step, id),
+          this.#session.moderation.rules,
+        ),
+      ),
     };
     return forensicsOf({
       cluster,

@@ -76,14 +76,26 @@ test('by person: nothing of a question that did not announce it, not even a poin
 
 test.each([
   ['@SUM(1)', `"'@SUM(1)"`],
-  ['+1', `"'+1"`],
-  [' -1', `"' -1"`],
+  ['+A1', `"'+A1"`],
+  [' -1+A1', `"' -1+A1"`],
+  ['-1;=A1', `"'-1;'=A1"`],
+  ['-1\n=A1', `"'-1\n'=A1"`],
+  ['-e1', `"'-e1"`],
   ['\u2068=A1', `"'\u2068=A1"`],
   ['Eve;=A1', `"Eve;'=A1"`],
   ['Anne-Marie', '"Anne-Marie"'],
 ])('[T6] the name %j is no formula', (name, cell) => {
   expect(csvByPerson(records, ballots, () => name)).toContain(`\r\n${cell},`);
 });
+
+test.each(['-1', '+1', '-0.5', '-0,5', '-.5', '-1,000.5', '-2e-3', '-5 %'])(
+  'the answer %j is a number, and stays as it is in both tables',
+  (text) => {
+    const numbers = [recordOf({ ...announced, answers: [{ text, count: 0, before: 2 }] })];
+    expect(csvByQuestion(numbers)).toContain(`,"${text}",`);
+    expect(csvByPerson(numbers, ballots, () => 'Ana')).toContain(`,"${text}",`);
+  },
+);
 
 test('[T6] the workshop’s file has both rounds and the run, loads nothing, and has no markup of a guest', async () => {
   const rude = '<script id="run" type="application/gzip"><img src=x>';

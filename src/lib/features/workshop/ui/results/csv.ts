@@ -11,10 +11,14 @@ type Cell = string | number;
  */
 const formulaStart = /(?<=^|[;\t\r\n])(?=[\s"\p{Cf}]*[=+\-@＝＋－＠])/gu;
 
-const formatCell = (cell: Cell): string =>
-  typeof cell === 'number'
-    ? String(cell)
-    : `"${cell.replace(formulaStart, "'").replaceAll('"', '""')}"`;
+/** Matches a whole cell such as `-1`, `-0,5`, `+2e3` or `-5 %`, which a spreadsheet reads as a number. */
+const plainNumber = /^ *[+-]?[.,]?\d+([.,]\d+)*(e[+-]?\d+)? *%? *$/i;
+
+function formatCell(cell: Cell): string {
+  if (typeof cell === 'number') return String(cell);
+  const text = plainNumber.test(cell) ? cell : cell.replace(formulaStart, "'");
+  return `"${text.replaceAll('"', '""')}"`;
+}
 
 /** Formats rows as CSV (RFC 4180). The byte order mark tells Excel that the file is UTF-8. */
 const csvOf = (rows: readonly (readonly Cell[])[]): string =>

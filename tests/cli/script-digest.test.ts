@@ -53,6 +53,18 @@ test('a failing script of 0.6.0 gives no warning, and is printed with a digest',
   expect(output).toMatch(/"endDigest":"[0-9a-f]{16}"/);
 });
 
+test('a bug that --bug plants in a script is in the printed script and in its link', async () => {
+  const { bug, ...found } = JSON.parse(
+    readFileSync('tests/formats/0.6.0-scripts/raft-bug.script', 'utf8'),
+  ) as StoredScript;
+  const harmless = { ...found, bug: null, endDigest: '0'.repeat(16) };
+  const { output, warnings } = await play(harmless, '--bug', `${bug}`);
+  const planted = JSON.parse(/steps:(\{.*\})What happens/.exec(output)?.[1] ?? '') as StoredScript;
+  expect([planted.bug, warnings]).toEqual([bug, '']);
+  expect(output).toContain(scriptLinkOf(planted));
+  expect(await play(planted)).toMatchObject({ warnings: '', status: 1 });
+});
+
 test('the digest gets no time beyond the budget of the script', async () => {
   const failsEarly = JSON.parse(
     readFileSync('tests/formats/0.6.0-scripts/raft-bug.script', 'utf8'),

@@ -66,7 +66,16 @@ export async function resolveSimulateArguments(
   const { checkers = null, seconds = inputBudgets.simulation.commandMs / 1_000 } = options;
   checkHistoryOption(options, harness, played?.script);
   const bug = bugOf(harness, options, played?.script ?? null, plan);
-  return { harness, bug, plan, checkers, played, seconds };
+  return { harness, bug, plan, checkers, played: played && withBug(played, bug), seconds };
+}
+
+/** Writes the bug into the script, so that its link and its saved copy have it. The old digest is of a run without it. */
+function withBug<Played extends ParsedScript>(
+  played: Played,
+  bug: SimulateArguments['bug'],
+): Played {
+  if (!bug || bug.name === played.script.bug) return played;
+  return { ...played, script: { ...played.script, bug: bug.name }, endDigest: undefined };
 }
 
 function checkHistoryOption(

@@ -115,6 +115,8 @@ export default defineConfig({
   // Listed here, because Vite finds the packages that only a worker imports too late, and then reloads the page.
   optimizeDeps: {
     include: [
+      '@exodus/bytes/base64.js',
+      '@exodus/bytes/encoding-lite.js',
       '@noble/ciphers/chacha.js',
       '@noble/ciphers/utils.js',
       '@noble/curves/bls12-381.js',

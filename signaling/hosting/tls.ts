@@ -3,6 +3,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createServer, type Server, type ServerOptions } from 'node:https';
 import { createSecureContext } from 'node:tls';
+import { FileTextDecoder } from '../file-text.ts';
 import type { ServerLog } from './log.ts';
 
 /** Paths of PEM files. */
@@ -14,17 +15,21 @@ export interface TlsFiles {
 }
 
 interface Certificate {
-  readonly cert: Buffer;
-  readonly key: Buffer;
+  readonly cert: string;
+  readonly key: string;
   readonly validTo: Date;
 }
 
+/** The text around PEM's blocks is a comment, so it may have any bytes. */
+const readPemFile = (path: string): string | null =>
+  attempt(() => new FileTextDecoder(path, 'replace').decode(readFileSync(path)));
+
 /** @returns the certificate, or an error message */
 function readCertificate(files: TlsFiles): Certificate | string {
-  const cert = attempt(() => readFileSync(files.cert));
-  if (!cert) return `Cannot read the certificate ${files.cert}.`;
-  const key = attempt(() => readFileSync(files.key));
-  if (!key) return `Cannot read the key ${files.key}.`;
+  const cert = readPemFile(files.cert);
+  if (cert === null) return `Cannot read the certificate ${files.cert}.`;
+  const key = readPemFile(files.key);
+  if (key === null) return `Cannot read the key ${files.key}.`;
   const parsed = attempt(() => createSecureContext({ cert }) && new X509Certificate(cert));
   if (!parsed) return `${files.cert} is no certificate in PEM format.`;
   const privateKey = attempt(() => createPrivateKey({ key, passphrase: '' }));

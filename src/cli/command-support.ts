@@ -1,14 +1,19 @@
 /** Helpers for all commands: output, errors, files, and worker threads. For Node only. */
-import { accessSync, closeSync, constants, openSync, readSync, rmSync, statSync } from 'node:fs';
+import { accessSync, closeSync, constants, openSync, rmSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { Worker } from 'node:worker_threads';
-import { formatMebibytes, OverBudgetError } from '#runtime/budget/limits.ts';
+import { OverBudgetError } from '#runtime/budget/limits.ts';
 import type { JobThreadMessage, JobThread } from '#runtime/budget/supervisor.ts';
 import type { TimeSource } from '#runtime/budget/time-budget.ts';
+import { FileContentError } from '#signaling/file-text.ts';
 import { ProgressLine } from './progress.ts';
 
 /** The command line or its file is invalid; the message is a sentence that says why. */
 export class BadArgumentsError extends Error {}
+
+/** Whether `error` is about the user's input, so that its message says all. */
+export const isInputError = (error: unknown): boolean =>
+  [BadArgumentsError, OverBudgetError, FileContentError].some((type) => error instanceof type);
 
 /** Characters that could move a terminal's cursor, forge a line of output, or reverse the text direction. */
 const unprintable = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
@@ -44,40 +49,6 @@ export const printLines = (text: string): void => text.split('\n').forEach(print
 export function printWarning(line: string): void {
   const cut = line.length > errorCharactersMax ? `${line.slice(0, errorCharactersMax)}…` : line;
   progress.interrupt(() => console.error(escapeUnprintable(cut)));
-}
-
-export const unreadableFileError = (file: string, cause: unknown): BadArgumentsError =>
-  new BadArgumentsError(`${file} cannot be read: ${(cause as Error).message}`);
-
-const chunkBytes = 1_048_576;
-
-/**
- * Reads in chunks, because a pipe or a device has no size.
- *
- * @param flags as for `openSync`
- * @throws BadArgumentsError if `file` cannot be read, OverBudgetError if it has more than `bytesMax`
- */
-export function readFileBounded(
-  file: string,
-  bytesMax: number,
-  flags = constants.O_RDONLY,
-): Buffer<ArrayBuffer> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  try {
-    const handle = openSync(file, flags);
-    for (let read = -1; read !== 0 && bytes <= bytesMax; bytes += read) {
-      const chunk = Buffer.allocUnsafe(chunkBytes);
-      read = readSync(handle, chunk);
-      chunks.push(chunk.subarray(0, read));
-    }
-    closeSync(handle);
-  } catch (error) {
-    throw unreadableFileError(file, error);
-  }
-  if (bytes > bytesMax)
-    throw new OverBudgetError(`${file} is larger than ${formatMebibytes(bytesMax)}.`);
-  return Buffer.concat(chunks);
 }
 
 const unwritableFileError = (file: string, cause: unknown): BadArgumentsError =>

@@ -3,8 +3,7 @@
  * a subcommand imports its implementation only when its action runs.
  */
 import { Command, CommanderError, type CommandUnknownOpts } from '@commander-js/extra-typings';
-import { OverBudgetError } from '#runtime/budget/limits.ts';
-import { BadArgumentsError, endProgress, printWarning } from './command-support.ts';
+import { BadArgumentsError, endProgress, isInputError, printWarning } from './command-support.ts';
 
 export interface SubcommandHelp {
   /** One short line for the list of subcommands. */
@@ -117,8 +116,8 @@ export async function runCommandLine(program: CommandUnknownOpts): Promise<void>
   } catch (error) {
     // Commander has printed the help.
     if (error instanceof CommanderError) return;
-    if (!(error instanceof BadArgumentsError || error instanceof OverBudgetError)) throw error;
-    printWarning(error.message);
+    if (!isInputError(error)) throw error;
+    printWarning((error as Error).message);
     process.exitCode = 2;
   } finally {
     endProgress();

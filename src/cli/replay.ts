@@ -2,21 +2,21 @@
 import {
   BadArgumentsError,
   printLine,
-  readFileBounded,
   showPercent,
   createThreadStarter,
 } from './command-support.ts';
-import { inputBudgets } from '#runtime/budget/limits.ts';
+import { withFile } from './read-file.ts';
 import { computeCodeVersion } from '#runtime/replay/code-version.ts';
 import type { ForeignCodeMode, ReplayJobResult } from '#runtime/replay/jobs.ts';
 import { superviseReplay } from '#runtime/replay/supervised-replay.ts';
 import type { ReplayReport } from '#runtime/replay/report.ts';
+import { readRunFile } from '#runtime/replay/run-file.ts';
 import { codeVersion } from '#runtime/room/recording/saved-run-format.ts';
 import { isInstalled } from '#signaling/invocation.ts';
 
 /** Replays the saved run in the file `name`, prints the report, and returns the exit status. */
 export async function runReplayCommand(name: string): Promise<number> {
-  const file = readFileBounded(name, inputBudgets.run.bytesMax);
+  const file = await withFile(name, readRunFile);
   const code = isInstalled ? codeVersion : computeCodeVersion();
   const start = createThreadStarter(
     new URL('../lib/runtime/replay/jobs.ts', import.meta.url),

@@ -1,6 +1,7 @@
 /** `synod verify`: checks a file of signed statements. */
 import { protocolNamed } from '#protocols/registry.ts';
-import { printLine, processorTimeMs, readFileBounded, showPercent } from './command-support.ts';
+import { printLine, processorTimeMs, showPercent } from './command-support.ts';
+import { readDataFile } from './read-file.ts';
 import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
 import { facilitatorOfGenesisLine } from '#runtime/replay/verify/genesis-line.ts';
 import {
@@ -12,8 +13,8 @@ import {
 const { bytesMax, linesMax, problemsMax } = inputBudgets.transcript;
 
 /** Verifies a transcript within `seconds` of CPU time, prints the findings, and returns the exit status. */
-export function runVerifyCommand(file: string, seconds: number): number {
-  const text = readFileBounded(file, bytesMax).toString();
+export async function runVerifyCommand(file: string, seconds: number): Promise<number> {
+  const text = await readDataFile(file, bytesMax);
   const lines = text.split('\n', linesMax + 1);
   if (lines.length > linesMax) {
     throw new OverBudgetError(`${file} has more than ${formatThousands(linesMax)} lines.`);

@@ -30,16 +30,16 @@ test.each([
   ['handed-in/trudy.ts', 'a hard link'],
   ['handed-in/ben', 'no regular file'],
   ['handed-in/cleo/raft.ts', 'cannot be read'],
-])('%s is refused, from any folder', (file, sentence) => {
-  expect(() => readHandedInFile(file, course)).toThrow(sentence);
-  expect(() => readHandedInFile(join(course, file), '.')).toThrow(sentence);
+])('%s is refused, from any folder', async (file, sentence) => {
+  await expect(readHandedInFile(file, course)).rejects.toThrow(sentence);
+  await expect(readHandedInFile(join(course, file), '.')).rejects.toThrow(sentence);
 });
 
-test('the current folder and the temporary folder may be links', () => {
+test('the current folder and the temporary folder may be links', async () => {
   const shortcut = join(top, 'shortcut');
   const file = 'handed-in/ben/src/raft.ts';
-  expect(readHandedInFile(file, shortcut)).toBe('of Ben');
+  expect(await readHandedInFile(file, shortcut)).toBe('of Ben');
   onTestFinished(() => void vi.unstubAllEnvs());
   for (const name of ['TMPDIR', 'TEMP']) vi.stubEnv(name, shortcut);
-  expect(readHandedInFile(join(shortcut, file), '.')).toBe('of Ben');
+  expect(await readHandedInFile(join(shortcut, file), '.')).toBe('of Ben');
 });

@@ -9,7 +9,8 @@ import { titleText } from '#ui/cluster/headline/line.ts';
 import { setupFromSavedRun } from '#ui/screens/saved-run/continue-run.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import type { RunPlayback } from '#ui/screens/saved-run/playback-builder.ts';
-import { extractSavedRun } from '#ui/screens/saved-run/workshop-file.ts';
+import { openBlob } from '#runtime/budget/input-file.ts';
+import { readRunFile } from '#runtime/replay/run-file.ts';
 import { present } from '../setup/present.ts';
 import {
   changeCore,
@@ -36,7 +37,7 @@ interface Expected {
 }
 
 async function open(path: string) {
-  const file = await extractSavedRun(new Uint8Array(readFixture(path)), () => Promise.resolve());
+  const file = await readRunFile(await openBlob(new Blob([new Uint8Array(readFixture(path))])));
   const replayed = await replaySavedRun(file, () => undefined);
   if (!replayed.ok) throw new Error(replayed.error);
   const run = await playSavedRun(file, replayed, () => undefined);

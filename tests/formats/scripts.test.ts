@@ -11,7 +11,7 @@ import { protocolOfScript } from '#ui/screens/alone/script-text.ts';
 import { nonEmpty } from '../setup/present.ts';
 import { pictureAt } from './script-picture.ts';
 
-function open(file: string) {
+async function open(file: string) {
   if (file.endsWith('.script')) return readScriptFile(file);
   const [, , version = '', code = ''] = readFileSync(file, 'utf8').trim().split('/');
   return parseScriptLink(version, code);
@@ -25,7 +25,7 @@ const expected = JSON.parse(readFileSync(`${folder}/expected.json`, 'utf8')) as 
 const files = listFilesUnder(folder).filter((file) => /\.(link|script)$/.test(file));
 
 test.each(files)('%s opens, and shows what it showed', async (file) => {
-  const { script, endDigest } = open(file);
+  const { script, endDigest } = await open(file);
   expect(endDigest).toBeUndefined();
   const harness = await protocolOfScript(script).harness();
   const playback = playbackOf(script, harness, { hasForensics: true });
@@ -41,7 +41,7 @@ test.each(files)('%s opens, and shows what it showed', async (file) => {
 test.each(listFilesUnder('tests/formats/script-digests'))(
   '%s still has its digest',
   async (file) => {
-    const { script, endDigest } = open(file);
+    const { script, endDigest } = await open(file);
     const today = await withEndDigest(script, await protocolOfScript(script).harness());
     expect(today.endDigest).toBe(endDigest);
   },

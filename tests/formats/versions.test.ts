@@ -19,7 +19,8 @@ import {
   storedFormats,
   type StoredFormat,
 } from '#runtime/version/formats.ts';
-import { extractSavedRun } from '#ui/screens/saved-run/workshop-file.ts';
+import { openBlob } from '#runtime/budget/input-file.ts';
+import { readRunFile } from '#runtime/replay/run-file.ts';
 import { agendaVersion, type Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import {
   readAgendaFile,
@@ -48,7 +49,7 @@ const runFile = (version: number) =>
 
 async function playRun(file: Uint8Array<ArrayBuffer>) {
   const outcome = await replaySavedRun(
-    await extractSavedRun(file, () => Promise.resolve()),
+    await readRunFile(await openBlob(new Blob([file]))),
     () => undefined,
   );
   return outcome.ok || outcome.error;

@@ -14,7 +14,7 @@ const layers = [
   ['protocols/*/'],
   ['protocols/'],
   ['signaling/rules/'],
-  ['signaling/platform.ts', 'signaling/invocation.ts'],
+  ['signaling/platform.ts', 'signaling/invocation.ts', 'signaling/file-text.ts'],
   ['signaling/hub.ts'],
   ['signaling/hosting/'],
   ['signaling/limits/', 'signaling/cluster/'],

@@ -14,6 +14,7 @@ import type { IceServers } from '#signaling/rules/messages.ts';
 import { turnServersFor, turnLimits } from '#signaling/hosting/ice.ts';
 import { socketQuotaLimits } from '#signaling/limits/socket-quota.ts';
 import { createTlsServer } from '#signaling/hosting/tls.ts';
+import { savedForms } from '../setup/saved-forms.ts';
 import { writeTlsCertificate } from '../setup/tls-certificate.ts';
 import { missingHostingPackages, startHosting, type HostedSite } from '../setup/hosting.ts';
 import { readHostingConfig } from '../setup/external-server.ts';
@@ -184,6 +185,13 @@ describe('a certificate', () => {
     await waitForOutput('The certificate was read again.');
     joinedRoomCode(await (await connect(url, { ca: readFileSync(cert) })).join(code, ben));
     expect(await anas.next()).toMatchObject({ type: 'arrived' });
+  });
+
+  test.each(savedForms)('may be saved in %s', (_, save) => {
+    const files = writeTlsCertificate(folder);
+    for (const file of [files.cert, files.key])
+      writeFileSync(file, save(readFileSync(file, 'utf8')));
+    expect(createTlsServer(files, {}, textLog)).not.toBeTypeOf('string');
   });
 
   test('that cannot be used is answered by a sentence that names the file', () => {

@@ -5,8 +5,9 @@
 import { constants, lstatSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { dirname, resolve } from 'node:path';
-import { inputBudgets } from '#runtime/budget/limits.ts';
-import { BadArgumentsError, readFileBounded, unreadableFileError } from '../command-support.ts';
+import { readSourceText } from '#runtime/budget/input-file.ts';
+import { BadArgumentsError } from '../command-support.ts';
+import { unreadableFileError, withFile } from '../read-file.ts';
 
 /** `path`, and all folders above it. It must be absolute. */
 const pathsUpFrom = (path: string): string[] =>
@@ -47,9 +48,10 @@ function whyRefused(path: string, currentFolder: string): string | null {
 
 /**
  * @param file absolute, or relative to `currentFolder`
- * @throws BadArgumentsError if it is refused or cannot be read, OverBudgetError if it is too large
+ * @throws BadArgumentsError if it is refused or cannot be read, OverBudgetError if it is too large,
+ * FileContentError if it is no text
  */
-export function readHandedInFile(file: string, currentFolder: string): string {
+export async function readHandedInFile(file: string, currentFolder: string): Promise<string> {
   const path = resolve(currentFolder, file);
   let refusal: string | null;
   try {
@@ -60,5 +62,5 @@ export function readHandedInFile(file: string, currentFolder: string): string {
   if (refusal) throw new BadArgumentsError(refusal);
   // A link or a pipe may have replaced the file after the check above. Windows ignores these flags.
   const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
-  return new TextDecoder().decode(readFileBounded(path, inputBudgets.sourceFile.bytesMax, flags));
+  return withFile(path, readSourceText, flags);
 }

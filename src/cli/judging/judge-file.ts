@@ -1,6 +1,5 @@
 /** Judges one file in its own thread, so that a file that hangs or crashes does not affect the others. */
 import { workerSilenceMsMax } from '#protocols/shared/contract/sandbox.ts';
-import { OverBudgetError } from '#runtime/budget/limits.ts';
 import { JobStalledError, superviseJob } from '#runtime/budget/supervisor.ts';
 import type { JudgeJobInput } from '#features/own-code/judge/jobs.ts';
 import { codeLink } from '#features/own-code/judge/code-link.ts';
@@ -17,7 +16,7 @@ import {
 } from '#features/own-code/judge/verdict.ts';
 import { givenStagesOf } from '#features/own-code/ui/code/course/given-stages.ts';
 import { typedFolder } from '#signaling/invocation.ts';
-import { BadArgumentsError, createThreadStarter } from '../command-support.ts';
+import { createThreadStarter, isInputError } from '../command-support.ts';
 import { readHandedInFile } from './handed-in-file.ts';
 
 export interface JudgeFileOptions {
@@ -97,7 +96,7 @@ function judgedFileOf(
 }
 
 function whyNotJudged(error: Error, seconds: number): string {
-  if (error instanceof BadArgumentsError || error instanceof OverBudgetError) return error.message;
+  if (isInputError(error)) return error.message;
   if (error instanceof JobStalledError)
     return 'The file kept the judge busy without progress, or filled its memory.';
   if (error.name !== 'TimeoutError') return `The judge itself failed: ${error.message}`;
@@ -113,7 +112,7 @@ export async function judgeFile(
   const subject = { file, seed, runs: runs ?? null };
   let counted = countStages(0, 0);
   try {
-    const source = readHandedInFile(file, typedFolder());
+    const source = await readHandedInFile(file, typedFolder());
     const given = givenStagesOf(source);
     const verdict = await superviseJob<JudgeJobInput, JudgeProgress, JudgeVerdict>(
       startThread,

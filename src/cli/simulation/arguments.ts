@@ -58,7 +58,7 @@ export const runOptionsOf = ({
 export async function resolveSimulateArguments(
   options: SimulateOptions,
 ): Promise<SimulateArguments> {
-  const played = scriptFileOf(options);
+  const played = await scriptFileOf(options);
   const harness = await harnessNamed(
     played?.script.protocol ?? options.protocol ?? defaultProtocol,
   );
@@ -101,12 +101,12 @@ function checkHistoryOption(
 }
 
 /** A script belongs to one protocol, so `--protocol` must not contradict it. */
-function scriptFileOf(options: SimulateOptions): SimulateArguments['played'] {
+async function scriptFileOf(options: SimulateOptions): Promise<SimulateArguments['played']> {
   const { script: file, protocol } = options;
   if (file === undefined && options.seconds)
     throw new BadArgumentsError('--seconds goes with --script.');
   if (file === undefined) return null;
-  const read = readScriptFile(file);
+  const read = await readScriptFile(file);
   const { script } = read;
   if (protocol !== undefined && protocol !== script.protocol) {
     throw new BadArgumentsError(`${file} is a script for ${script.protocol}, not for ${protocol}.`);

@@ -3,10 +3,10 @@ import {
   BadArgumentsError,
   processorTimeMs,
   printWarning,
-  readFileBounded,
   showPercent,
   createThreadStarter,
 } from '../command-support.ts';
+import { readDataFile } from '../read-file.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
 import { exceedsTimeBudget } from '#runtime/budget/time-budget.ts';
 import { summarizeScript } from '#runtime/simulator/campaign.ts';
@@ -20,8 +20,8 @@ import { checkContinuedScript } from '#runtime/simulator/scripts/dry-run.ts';
  * Reads and validates a simulator script.
  * @throws BadArgumentsError if the file is not a valid script
  */
-export function readScriptFile(file: string): ParsedScript {
-  const read = parseScript(readFileBounded(file, inputBudgets.json.charactersMax).toString());
+export async function readScriptFile(file: string): Promise<ParsedScript> {
+  const read = parseScript(await readDataFile(file, inputBudgets.json.charactersMax));
   if (read.ok) return read;
   const verdict = read.isScript ? 'cannot be played' : 'is no script';
   throw new BadArgumentsError(`${file} ${verdict}: ${read.error}`);

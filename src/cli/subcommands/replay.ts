@@ -13,7 +13,7 @@ export const replayCommand = () =>
       2: 'the file or a part of it could not be replayed',
     },
   })
-    .argument('<file>', 'a saved run', resolveTypedPath)
+    .argument('<file>', "a saved run, also unpacked, or a workshop's HTML file", resolveTypedPath)
     .action(async (file) => {
       const { runReplayCommand } = await import('../replay.ts');
       process.exitCode = await runReplayCommand(file);

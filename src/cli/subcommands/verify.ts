@@ -24,5 +24,5 @@ export const verifyCommand = () =>
     )
     .action(async (file, { seconds }) => {
       const { runVerifyCommand } = await import('../verify.ts');
-      process.exitCode = runVerifyCommand(file, seconds);
+      process.exitCode = await runVerifyCommand(file, seconds);
     });

@@ -5,8 +5,10 @@ import { harnessNamed } from '#cli/simulation/arguments.ts';
 import { readScriptFile } from '#cli/simulation/script-file.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 
-const scripts = listFilesUnder('tests/runtime/simulator/scripts').map(
-  (file) => readScriptFile(file).script,
+const scripts = await Promise.all(
+  listFilesUnder('tests/runtime/simulator/scripts').map(
+    async (file) => (await readScriptFile(file)).script,
+  ),
 );
 
 test.each(scripts)('$title', async (script) => {

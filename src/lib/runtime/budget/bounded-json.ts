@@ -1,5 +1,5 @@
 /** Parses untrusted JSON. `JSON.parse` cannot be interrupted, so a cheap scan first checks size and depth. */
-import { inputBudgets, formatThousands, formatMebibytes, OverBudgetError } from './limits.ts';
+import { inputBudgets, formatThousands, formatBytes, OverBudgetError } from './limits.ts';
 
 const { charactersMax, valuesMax, depthMax } = inputBudgets.json;
 
@@ -32,7 +32,7 @@ export function parseBoundedJson(text: string): unknown {
 }
 
 export const jsonTooLongError = (): OverBudgetError =>
-  new OverBudgetError(`the JSON is longer than ${formatMebibytes(charactersMax)}`);
+  new OverBudgetError(`the JSON is longer than ${formatBytes(charactersMax)}`);
 
 function scan(text: string): void {
   let depth = 0;

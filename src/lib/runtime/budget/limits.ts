@@ -31,7 +31,7 @@ export const inputBudgets = {
   /** Size limits for a link to a run or an agenda, before and after decompression. `bytesMax` also limits agenda files. */
   link: { payloadCharactersMax: 100_000, bytesMax: 4_194_304 },
 
-  /** A file opened in the editor must be small, because the browser saves it again at every keystroke. */
+  /** A student's file must be small, because the browser saves it again at every keystroke. */
   sourceFile: { bytesMax: 262_144 },
 
   /** The timeout of a TypeScript query in the editor: a few lines of types can loop for ever and fill the memory. */
@@ -157,6 +157,8 @@ export const inputBudgets = {
 /** Formats a number with thousands separators: `1,204`. */
 export const formatThousands = (count: number): string => count.toLocaleString('en');
 
-/** Formats a size, rounded to whole mebibytes: `32 MiB`. */
-export const formatMebibytes = (bytes: number): string =>
-  `${formatThousands(Math.round(bytes / 2 ** 20))} MiB`;
+/** Formats a limit in whole mebibytes, or else in kibibytes: `32 MiB`, `256 KiB`. */
+export const formatBytes = (bytes: number): string =>
+  bytes % 2 ** 20 === 0
+    ? `${formatThousands(bytes / 2 ** 20)} MiB`
+    : `${formatThousands(bytes / 2 ** 10)} KiB`;

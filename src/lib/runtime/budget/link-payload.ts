@@ -1,6 +1,7 @@
 /** Encodes a text for use in a URL, and decodes it: gzip, then URL-safe base64. */
-import { Gunzip, gzipSync, strFromU8, strToU8 } from 'fflate';
-import { inputBudgets, formatThousands, formatMebibytes, OverBudgetError } from './limits.ts';
+import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
+import { Gunzip, gzipSync, strToU8 } from 'fflate';
+import { inputBudgets, formatThousands, formatBytes, OverBudgetError } from './limits.ts';
 
 const { payloadCharactersMax, bytesMax } = inputBudgets.link;
 /** How many compressed bytes are decompressed at once. They may expand by a factor of 1,000. */
@@ -10,8 +11,7 @@ const sliceBytes = 1_024;
 export function encodeLinkPayload(text: string): string | null {
   const bytes = strToU8(text);
   if (bytes.length > bytesMax) return null;
-  const base64 = btoa(strFromU8(gzipSync(bytes, { mtime: 0 }), true));
-  const payload = base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  const payload = toBase64url(gzipSync(bytes, { mtime: 0 }));
   return payload.length > payloadCharactersMax ? null : payload;
 }
 
@@ -29,7 +29,7 @@ export function decodeLinkPayload(payload: string): string {
   let text = '';
   const gunzip = new Gunzip((plain) => (text += decoder.decode(plain, { stream: true })));
   try {
-    const packed = strToU8(atob(payload.replaceAll('-', '+').replaceAll('_', '/')), true);
+    const packed = fromBase64url(payload);
     for (let at = 0; at < packed.length && text.length <= bytesMax; at += sliceBytes) {
       gunzip.push(packed.subarray(at, at + sliceBytes), at + sliceBytes >= packed.length);
     }
@@ -37,5 +37,5 @@ export function decodeLinkPayload(payload: string): string {
     return '';
   }
   if (text.length <= bytesMax) return text;
-  throw new OverBudgetError(`The link unpacks to more than ${formatMebibytes(bytesMax)}.`);
+  throw new OverBudgetError(`The link unpacks to more than ${formatBytes(bytesMax)}.`);
 }

@@ -10,6 +10,7 @@ import {
   type SavedRunHeader,
 } from '#runtime/room/recording/saved-run-format.ts';
 import { FormatVersionError } from '#runtime/version/formats.ts';
+import { FileContentError } from '#signaling/file-text.ts';
 
 /**
  * Says why a file cannot be read.
@@ -18,6 +19,7 @@ import { FormatVersionError } from '#runtime/version/formats.ts';
 export function describeRunProblem(error: unknown, line: number): string {
   const why = error instanceof Error ? error.message : String(error);
   if (error instanceof OverBudgetError) return `The file is too much to play: ${why}.`;
+  if (error instanceof FileContentError) return why;
   if (line > 0) return `The file is damaged at or after line ${line}: ${why}.`;
   if (error instanceof FormatVersionError) return why;
   return `This is no saved run of Synod, or it is damaged. (${why})`;

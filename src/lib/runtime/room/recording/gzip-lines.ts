@@ -3,6 +3,7 @@ import { Gunzip } from 'fflate';
 import { jsonTooLongError } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
+import { FileTextDecoder } from '#signaling/file-text.ts';
 
 /** Compressed bytes that are read at once. They may expand to a thousand times as many. */
 const sliceBytes = 8_192;
@@ -31,7 +32,7 @@ export interface LineBatch {
  * @throws OverBudgetError, or another error if it is no such text
  */
 export function* readGzipLines(packed: Bytes, start = 0): Generator<LineBatch> {
-  const decoder = new TextDecoder('utf-8', { fatal: true });
+  const decoder = new FileTextDecoder('The file', 'refuse');
   const slices: LineBatch[] = [];
   let read = start;
   let from = start;

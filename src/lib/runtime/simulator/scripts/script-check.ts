@@ -11,7 +11,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
-import { inputBudgets, formatThousands, formatMebibytes } from '#runtime/budget/limits.ts';
+import { inputBudgets, formatThousands, formatBytes } from '#runtime/budget/limits.ts';
 import { formatVersionProblem } from '#runtime/version/formats.ts';
 
 const budget = inputBudgets.script;
@@ -175,7 +175,7 @@ function sizeProblem({ world, steps, until }: Script): string | null {
     return `its clients send more than ${formatThousands(budget.commandsMax)} commands.`;
   }
   if (texts * world.charactersMax > budget.valueCharactersMax) {
-    return `its clients write more than ${formatMebibytes(budget.valueCharactersMax)}.`;
+    return `its clients write more than ${formatBytes(budget.valueCharactersMax)}.`;
   }
   return null;
 }

@@ -103,7 +103,7 @@
     Play a saved run again: choose its file, or drop it on this page.
     <input
       type="file"
-      accept=".gz,.html"
+      accept=".gz,.run,.html,.htm"
       disabled={work !== null}
       onchange={({ currentTarget: field }) => {
         void play(field.files?.[0]);

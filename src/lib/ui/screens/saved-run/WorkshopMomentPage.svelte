@@ -2,10 +2,10 @@
   import { onMount } from 'svelte';
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
+  import { runRequestMessage } from '#runtime/replay/workshop-file.ts';
   import Page from '#ui/base/site/Page.svelte';
   import RunFileLoader from './RunFileLoader.svelte';
   import SavedRunPlayer from './SavedRunPlayer.svelte';
-  import { runRequestMessage } from './workshop-file.ts';
   import type { SavedRoom } from './saved-room.svelte.ts';
 
   /**

@@ -2,12 +2,13 @@
  * Opens a saved run in a page; loaded only for that. play-saved-run.ts builds its pictures, and SavedRunPlayer.svelte
  * shows them. save-files.ts writes the files.
  */
-import { inputBudgets, formatMebibytes, OverBudgetError } from '#runtime/budget/limits.ts';
+import { openBlob } from '#runtime/budget/input-file.ts';
 import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
 import type { ReplayJobResult } from '#runtime/replay/jobs.ts';
 import { readRunHeader } from '#runtime/replay/read-run.ts';
 import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
 import { replayingSandbox } from '#runtime/replay/recorded-sandbox.ts';
+import { readRunFile } from '#runtime/replay/run-file.ts';
 import { findStepInWorker, replayInWorker } from '#runtime/replay/workers.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import {
@@ -15,7 +16,6 @@ import {
   hasRecord,
   type SavedRunHeader,
 } from '#runtime/room/recording/saved-run-format.ts';
-import { extractSavedRun } from './workshop-file.ts';
 import { setupFromSavedRun } from './continue-run.ts';
 import { playSavedRun } from './play-saved-run.ts';
 import type { RunPlayback } from './playback-builder.ts';
@@ -46,12 +46,9 @@ export class RunFile {
 
   /** @throws an error that says why `file` is not a saved run, or is too large to play */
   static async open(file: Blob, signal: AbortSignal): Promise<RunFile> {
-    const { bytesMax } = inputBudgets.run;
-    if (file.size > bytesMax)
-      throw new OverBudgetError(`The file is larger than ${formatMebibytes(bytesMax)}.`);
-    const bytes = new Uint8Array(await file.arrayBuffer());
+    const bytes = await readRunFile(await openBlob(file, signal));
     signal.throwIfAborted();
-    return new RunFile(await extractSavedRun(bytes, createEventLoopYielder(signal)));
+    return new RunFile(bytes);
   }
 
   /** Whether the run can be shown without a replay. */

@@ -85,5 +85,5 @@ test('the text of a link takes no stage away from the own text, also if its chec
 test('a file must be a text of moderate size', async () => {
   await expect(readSourceFile(new Blob(['a\r\nb']))).resolves.toBe('a\nb');
   await expect(readSourceFile(new Blob(['a\0']))).rejects.toThrow('no text');
-  await expect(readSourceFile(new Blob([new Uint8Array(300_000)]))).rejects.toThrow('more than');
+  await expect(readSourceFile(new Blob([new Uint8Array(300_000)]))).rejects.toThrow('256 KiB');
 });

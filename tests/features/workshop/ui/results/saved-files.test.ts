@@ -5,7 +5,8 @@ import type { LessonRecord, Poll } from '#features/workshop/lessons/messages.ts'
 import { replicaIdOfNumber as id } from '#runtime/simulator/machine.ts';
 import { csvByPerson, csvByQuestion } from '#features/workshop/ui/results/csv.ts';
 import { workshopPageHtml } from '#features/workshop/ui/results/workshop-page.ts';
-import { extractSavedRun } from '#ui/screens/saved-run/workshop-file.ts';
+import { openBlob } from '#runtime/budget/input-file.ts';
+import { readRunFile } from '#runtime/replay/run-file.ts';
 
 const unannounced: Poll = {
   step: 0,
@@ -110,7 +111,5 @@ test('[T6] the workshop’s file has both rounds and the run, loads nothing, and
   expect(page).not.toMatch(/<(img|link)|<script[^>]*src|url\(|@import/);
   expect(page).toMatch(/No<\/span> \(right\)<\/b><td>0 \(0 %\).*?<td>1 \(100 %\)/);
   expect(page).toContain('https://example.org/?moment#/moment/77');
-  const pause = () => Promise.resolve();
-  expect(await extractSavedRun(new TextEncoder().encode(page), pause)).toEqual(run);
-  expect(await extractSavedRun(run, pause)).toBe(run);
+  expect(await readRunFile(await openBlob(new Blob([page])))).toEqual(run);
 });

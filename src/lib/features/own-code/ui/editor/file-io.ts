@@ -1,5 +1,5 @@
 /** Downloads a text as a file, and reads a source file from the user's device. */
-import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
+import { openBlob, readSourceText } from '#runtime/budget/input-file.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
 
 export function downloadText(text: string, name: string): void {
@@ -12,11 +12,5 @@ export function downloadText(text: string, name: string): void {
  * is not text.
  */
 export async function readSourceFile(file: Blob): Promise<string> {
-  const { bytesMax } = inputBudgets.sourceFile;
-  if (file.size > bytesMax) {
-    throw new OverBudgetError(`This file has more than ${formatThousands(bytesMax)} bytes.`);
-  }
-  const text = await file.text();
-  if (text.includes('\0')) throw new Error('This file is no text in UTF-8.');
-  return text.replaceAll(/\r\n?/g, '\n');
+  return readSourceText(await openBlob(file));
 }

@@ -1,6 +1,6 @@
 /**
  * Builds the file that people take home: a self-contained web page with the questions, votes and results. It does not
- * say who answered what. It embeds the recorded run: see saved-run/workshop-file.ts.
+ * say who answered what. It embeds the recorded run: see replay/workshop-file.ts.
  */
 import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
 import type { LessonRecord, Poll } from '#features/workshop/lessons/messages.ts';
@@ -8,7 +8,7 @@ import type { RealWorldCase } from '#features/workshop/lessons/real-world-case.t
 import { letteredAnswersOf } from '#features/workshop/lessons/votes/answer-letters.ts';
 import type { ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import { momentQuery } from '#signaling/rules/moment-query.ts';
-import { embeddedRunHtml } from '#ui/screens/saved-run/workshop-file.ts';
+import { embeddedRunHtml } from '#runtime/replay/workshop-file.ts';
 
 /** The scenes of the records, each as one `figure`, and their styles. */
 export interface RenderedScenes {

@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
-import { inputBudgets, formatMebibytes } from '#runtime/budget/limits.ts';
+import { openBlob, readText } from '#runtime/budget/input-file.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
 import { encodeLinkPayload, decodeLinkPayload } from '#runtime/budget/link-payload.ts';
 import {
   agendaSchema,
@@ -40,10 +41,8 @@ export const agendaFile = (agenda: Agenda): Blob =>
   new Blob([`${JSON.stringify(agenda, null, 2)}\n`], { type: 'application/json' });
 
 export async function readAgendaFile(file: Blob): Promise<Agenda> {
-  const { bytesMax } = inputBudgets.link;
-  if (file.size > bytesMax)
-    throw new Error(`The file is no agenda: it has more than ${formatMebibytes(bytesMax)}.`);
-  return parseAgenda(await file.text(), 'file');
+  const text = await readText(await openBlob(file), inputBudgets.link.bytesMax, 'refuse');
+  return parseAgenda(text, 'file');
 }
 
 function parseAgenda(text: string, from: 'link' | 'file'): Agenda {

@@ -1,0 +1,55 @@
+/** Opens a saved run in each form that people have: as Synod saved it, unpacked, or within a workshop's file. */
+import { concatBytes } from '@noble/hashes/utils.js';
+import { jsonTooLongError } from '#runtime/budget/bounded-json.ts';
+import {
+  checkTextSize,
+  isGzip,
+  readByteChunks,
+  readTextChunks,
+  type InputFile,
+} from '#runtime/budget/input-file.ts';
+import { inputBudgets } from '#runtime/budget/limits.ts';
+import type { Bytes } from '#runtime/mesh/framing.ts';
+import { gzip } from '#runtime/platform/gzip.ts';
+import { FileContentError, FileTextDecoder } from '#signaling/file-text.ts';
+import { describeRunProblem } from './read-run.ts';
+import { readEmbeddedRun } from './workshop-file.ts';
+
+const { bytesMax } = inputBudgets.run;
+const encoder = new TextEncoder();
+
+/**
+ * Reads `file`, and returns the run compressed, as all readers of runs take it.
+ * @throws OverBudgetError, FileContentError
+ */
+export async function readRunFile(file: InputFile): Promise<Bytes> {
+  const chunks: Bytes[] = [];
+  for await (const chunk of packedChunksOf(file)) chunks.push(chunk);
+  return concatBytes(...chunks);
+}
+
+function packedChunksOf(file: InputFile): AsyncIterable<Bytes> {
+  if (isGzip(file)) return readByteChunks(file, bytesMax);
+  checkTextSize(file, bytesMax);
+  const start = new FileTextDecoder(file.name, 'replace').decode(file.head).trimStart();
+  // Of a workshop's file only the base64 is read, so its prose may have any bytes.
+  if (start.startsWith('<')) return readEmbeddedRun(readTextChunks(file, bytesMax, 'replace'));
+  if (start.startsWith('{')) return packLines(readTextChunks(file, bytesMax, 'refuse'));
+  throw new FileContentError('This is no saved run of Synod, or it is damaged.');
+}
+
+/** Makes many gzip files of whole lines, as a room does, so that a reader can start near any incarnation. */
+async function* packLines(texts: AsyncIterable<string>): AsyncGenerator<Bytes> {
+  // An editor may have added empty lines, or removed the end of the last line.
+  const pack = (lines: string): Promise<Bytes> =>
+    gzip([encoder.encode(`${lines}\n`.replaceAll(/^\n+|(?<=\n)\n+/g, ''))]);
+  let open = '';
+  for await (const text of texts) {
+    const end = text.lastIndexOf('\n');
+    if (end >= 0) yield await pack(open + text.slice(0, end));
+    open = end >= 0 ? text.slice(end + 1) : open + text;
+    if (open.length > inputBudgets.json.charactersMax)
+      throw new FileContentError(describeRunProblem(jsonTooLongError(), 0));
+  }
+  if (open !== '') yield await pack(open);
+}

@@ -106,7 +106,7 @@ test('replay plays a workshop’s file', { timeout: 60_000 }, async () => {
 
 test('a run survives what an editor does to its line ends', async () => {
   expect(await linesOfRun(run.trimEnd())).toEqual(runLines);
-  expect(await linesOfRun(`\n${run}\n\n`)).toEqual(runLines);
+  expect(await linesOfRun(`\n${run} \n\n`)).toEqual(runLines);
   const wrapped = workshop.replaceAll(/[\w+/]{75}/g, '$&\n');
   // The end of the first chunk falls into the tag, and then into the base64.
   for (const before of [40, 1_001]) {

@@ -69,7 +69,7 @@ export async function resolveSimulateArguments(
   return { harness, bug, plan, checkers, played: played && withBug(played, bug), seconds };
 }
 
-/** Writes the bug into the script, so that its link and its saved copy have it. The old digest is of a run without it. */
+/** Writes the bug into the script, so that the report prints and links it. The old digest is of a run without it. */
 function withBug<Played extends ParsedScript>(
   played: Played,
   bug: SimulateArguments['bug'],

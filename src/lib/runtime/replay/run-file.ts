@@ -38,11 +38,14 @@ function packedChunksOf(file: InputFile): AsyncIterable<Bytes> {
   throw new FileContentError('This is no saved run of Synod, or it is damaged.');
 }
 
+/** An editor may have added blank lines, or removed the end of the last line. */
+function pack(text: string): Promise<Bytes> {
+  const lines = text.split('\n').filter((line) => line.trim() !== '');
+  return gzip([encoder.encode(lines.map((line) => `${line}\n`).join(''))]);
+}
+
 /** Makes many gzip files of whole lines, as a room does, so that a reader can start near any incarnation. */
 async function* packLines(texts: AsyncIterable<string>): AsyncGenerator<Bytes> {
-  // An editor may have added empty lines, or removed the end of the last line.
-  const pack = (lines: string): Promise<Bytes> =>
-    gzip([encoder.encode(`${lines}\n`.replaceAll(/^\n+|(?<=\n)\n+/g, ''))]);
   let open = '';
   for await (const text of texts) {
     const end = text.lastIndexOf('\n');

@@ -13,6 +13,7 @@ import {
   setEditorText,
   sourceWithoutHeartbeats,
 } from '../helpers/code-page.ts';
+import { asPowerShellSaves } from '../../setup/saved-forms.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { followLink, loadFresh, readSharedLink } from '../helpers/navigation.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
@@ -170,7 +171,7 @@ test('a file loses no text, and does not run in the run that is open', async ({ 
   const open = (text: string) =>
     page
       .locator('input[type=file]')
-      .setInputFiles({ name: 'a.ts', mimeType: 'text/plain', buffer: Buffer.from(text) });
+      .setInputFiles({ name: 'a.ts', mimeType: 'text/plain', buffer: asPowerShellSaves(text) });
 
   await open('a'.repeat(300_000));
   await expect(page.getByRole('alert')).toContainText('This file cannot be opened');

@@ -14,6 +14,7 @@ import {
   scriptWithPast,
 } from '../../runtime/budget/hostile-scripts.ts';
 import { present } from '../../setup/present.ts';
+import { asPowerShellSaves } from '../../setup/saved-forms.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { startWithBots } from '../helpers/bots.ts';
 import { pressInRoomMenu } from '../helpers/controls.ts';
@@ -105,7 +106,8 @@ test('[T4] a false answer to Save this run is named, and a step that hangs spoil
   await press(buttonNamed(page, 'Cancel'));
   await expect(page.getByText('run.gz: Cancelled.')).toBeVisible();
   release();
-  await give(page, text);
+  const unpacked = { name: 'a.run', mimeType: 'text/plain', buffer: asPowerShellSaves(text) };
+  await page.getByLabel('Play a saved run again').setInputFiles(unpacked);
   const incarnations = page.getByRole('region', { name: 'Replay' }).getByRole('listitem');
   await expect(incarnations.filter({ hasText: /^Bot 2/ })).toContainText('does not end');
   await expect(incarnations.filter({ hasText: /^Bot 1/ })).toContainText('all equal');

@@ -6,6 +6,7 @@ import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two
 import { agendaItems, makeAgenda, startAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
 import { readSharedLink } from '../helpers/navigation.ts';
 import { expectAccessible } from '../helpers/axe.ts';
+import { asPowerShellSaves } from '../../setup/saved-forms.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { jumpToResult } from '../helpers/lessons.ts';
 import { answerTextOf, lessonQuestionOf } from '../../features/workshop/lessons/lesson-text.ts';
@@ -90,7 +91,9 @@ test('an agenda is made in the page, and becomes a file, a handout, a link and h
       .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
   await open(file.subarray(0, 100));
   await expect(page.getByRole('alert')).toContainText('or it is damaged');
-  await open(file);
+  await open(Buffer.from('{"title":"Café"}', 'latin1'));
+  await expect(page.getByRole('alert')).toContainText('Save it as UTF-8');
+  await open(asPowerShellSaves(file.toString()).swap16());
   await expect(main(page)).toContainText(/Somebody else wrote.*with a note/s);
 
   await page.setViewportSize(phone);

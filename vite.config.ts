@@ -6,6 +6,7 @@ import { chunkSplittingPlugin } from './src/lib/app/shell/vite-plugin.ts';
 import { embedPlugin } from './src/lib/app/embed/vite-plugin.ts';
 import { licencePlugins } from './src/cli/licences/vite-plugin.ts';
 import { expandMediaQueries } from './src/lib/ui/base/kit/styles/media.ts';
+import { peerJsWithoutServers } from './src/lib/runtime/mesh/webrtc/vite-plugin.ts';
 import { raftApiPlugin } from './src/lib/runtime/sandbox/vite-plugin.ts';
 import { buildTarget } from './src/lib/runtime/version/browsers.mjs';
 import { fileListPlugins } from './src/lib/runtime/version/vite-plugin.ts';
@@ -70,6 +71,7 @@ export default defineConfig({
     embedPlugin(),
     chunkSplittingPlugin(),
     raftApiPlugin(),
+    peerJsWithoutServers,
     fileLists.page,
     licences.page,
   ],

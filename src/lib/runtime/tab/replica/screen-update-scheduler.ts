@@ -10,6 +10,7 @@ import { unpackedSizeOf } from '#runtime/host/packing.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { TraceDetail } from '#runtime/host/trace-wire.ts';
 import { summarizeReplica } from '#runtime/host/replica-summary.ts';
+import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import { StorePublisher } from './store-publisher.ts';
 import { TracePublisher } from './trace-publisher.ts';
 import type { EpochConfig, FromReplicaWorker } from '../worker-messages.ts';
@@ -43,8 +44,7 @@ export class ScreenUpdateScheduler<M, S, N> {
   /** True while the page has not yet sent out the last trace batch. The next batch waits for that (backpressure). */
   #isPending = false;
   #lastAt = 0;
-  /** The state of the rate limiter: when all batches so far would have been sent at {@link bytesPerMs}. */
-  #sentAt = 0;
+  readonly #traceLimiter = new RateLimiter(burstMs);
 
   constructor(options: ScreenUpdateSchedulerOptions<M, S, N>) {
     const { protocol, epoch, incarnation, service } = options;
@@ -114,7 +114,7 @@ export class ScreenUpdateScheduler<M, S, N> {
   #publishTrace(afterMs: number): void {
     const { protocol, state, service, host, environment, post } = this.#options;
     const now = this.#now;
-    if (this.#isPending || now - this.#lastAt < afterMs || this.#sentAt - now > burstMs) return;
+    if (this.#isPending || now - this.#lastAt < afterMs || !this.#traceLimiter.isOpen(now)) return;
     this.#isPending = true;
     this.#lastAt = now;
     const moment = { at: environment.wallClock(), ...host.endInterval() };
@@ -123,7 +123,7 @@ export class ScreenUpdateScheduler<M, S, N> {
       moment,
       this.#digests.nextReport(),
     );
-    this.#sentAt = Math.max(this.#sentAt, now) + unpackedSizeOf(bytes) / bytesPerMs;
+    this.#traceLimiter.spend(unpackedSizeOf(bytes) / bytesPerMs, now);
     post({ type: 'trace', bytes, notes: this.#trace.takeNotes() });
   }
 }

@@ -1,5 +1,7 @@
 /** Tracks the members that report to the event log: their names, how far they are trusted, and their rate limits. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
 import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';
 
 /**
@@ -13,8 +15,7 @@ export class EventSources {
   readonly name: (id: MemberId) => string;
   readonly claimSource: (id: MemberId) => ClaimSource;
   readonly #now: () => number;
-  /** For each member, the time in ms at which its token bucket is full again. */
-  readonly #fullAt = new Map<MemberId, number>();
+  readonly #limiters = new MemberMap<RateLimiter>();
 
   constructor(
     name: EventSources['name'],
@@ -29,11 +30,9 @@ export class EventSources {
   /** Whether `id` may add a line now. If so, the line is counted. */
   mayLog(id: MemberId): boolean {
     if (isCorroborated([this.claimSource(id)])) return true;
-    const now = this.#now();
     const lineMs = 1_000 / linesPerSecond;
-    const fullAt = Math.max(now, this.#fullAt.get(id) ?? now) + lineMs;
-    if (fullAt - now > linesAtOnceMax * lineMs) return false;
-    this.#fullAt.set(id, fullAt);
-    return true;
+    // Before the last line of a burst, the others are already spent.
+    const create = (): RateLimiter => new RateLimiter((linesAtOnceMax - 1) * lineMs + 1);
+    return this.#limiters.getOrCreate(id, create).trySpend(lineMs, this.#now());
   }
 }

@@ -4,6 +4,7 @@
  * and the WebRTC specification too ("validate an ICE server URL"), and returns it in one spelling.
  */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
+import { iceAddressPattern } from './ice-address.ts';
 import { iceLimits, type IceServers } from './messages.ts';
 
 export type IceServer = IceServers[number];
@@ -14,9 +15,6 @@ export type IceServerOutcome =
   | { readonly ok: true; readonly server: IceServer }
   | { readonly ok: false; readonly error: string };
 
-/** The parts of `scheme:user:password@host:port?query`. Any text matches. */
-const partsPattern =
-  /^(?:(stuns?|turns?):)?(\/\/)?(?:(.*)@)?(\[[^\]]*\]|[^:?]*)(?::([^?]*))?(\?.*)?$/is;
 const hostPattern = /^(?:[\w.-]+|\[[\da-f:.]+\])$/i;
 
 /** The start of an address without its login, as far as it looks like one. Anything after that may be a password. */
@@ -43,7 +41,7 @@ export function parseIceServer(address: string, login: Login = {}): IceServerOut
     error: `${quoteIceAddress(address)} ${cause}.`,
   });
   const [, scheme, slashes, inlineLogin, host = '', port, query = ''] =
-    partsPattern.exec(address.trim()) ?? [];
+    iceAddressPattern.exec(address.trim()) ?? [];
   if (!scheme) return refuse('must begin with stun:, stuns:, turn: or turns:');
   if (slashes) return refuse(`must have no // after ${scheme}:`);
   if (!isHost(host) || (port?.includes(':') && /^[\da-f]*$/i.test(host))) {

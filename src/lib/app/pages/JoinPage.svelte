@@ -9,7 +9,9 @@
     isRemoteInvitation,
     roomDisplayName,
   } from '#ui/base/addresses/invitation-params.ts';
+  import { peerServerHostsOf, peerServerNamedBy } from '#ui/base/addresses/peer-server-params.ts';
   import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
+  import AskBeforeContact from './AskBeforeContact.svelte';
   import EnteringRoom from './EnteringRoom.svelte';
 
   /** The page that an invitation link opens. It asks for a name at once, and loads the room while the user types. */
@@ -49,15 +51,18 @@
   });
 </script>
 
-{#if app && EnterRoom}<EnterRoom />{/if}
-{#if asksEarly || place?.at === 'name'}
-  <JoinScreen
-    room={roomDisplayName(page.params.code ?? '', facilitator)}
-    {problem}
-    {offersCheck}
-    busy={submittedName !== '' || (app?.busy ?? false)}
-    onJoin={(name) => (submittedName = name)}
-  />
-{:else if isEntering}
-  <EnteringRoom {problem} {offersCheck} />
-{/if}
+<AskBeforeContact entersAtOnce={isRemoteInvitation(page.url.hash)}>
+  {#if app && EnterRoom}<EnterRoom />{/if}
+  {#if asksEarly || place?.at === 'name'}
+    <JoinScreen
+      room={roomDisplayName(page.params.code ?? '', facilitator)}
+      hosts={peerServerHostsOf(peerServerNamedBy(page.url.hash), page.url.href)}
+      {problem}
+      {offersCheck}
+      busy={submittedName !== '' || (app?.busy ?? false)}
+      onJoin={(name) => (submittedName = name)}
+    />
+  {:else if isEntering}
+    <EnteringRoom {problem} {offersCheck} />
+  {/if}
+</AskBeforeContact>

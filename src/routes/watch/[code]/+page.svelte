@@ -1,5 +1,6 @@
 <script lang="ts">
+  import AskBeforeContact from '#app/pages/AskBeforeContact.svelte';
   import WatchPage from '#app/pages/WatchPage.svelte';
 </script>
 
-<WatchPage />
+<AskBeforeContact entersAtOnce><WatchPage /></AskBeforeContact>

@@ -12,6 +12,7 @@ import { parseRoomCode } from '#signaling/rules/messages.ts';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { delay } from '#runtime/platform/clock.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { iceParameter, peerServerNamedBy, queryOf, serverParameter } from './peer-server-params.ts';
 
 type Page = Pick<PagePlatform, 'href' | 'fetch'>;
 
@@ -28,9 +29,6 @@ export interface RoomLink {
 /** The query parameter for the founder's id. It is short, because a longer URL makes a denser QR code. */
 const founderParameter = 'f';
 
-/** Query parameters of an invitation to a room with a PeerServer. */
-const serverParameter = 'peers';
-const iceParameter = 'ice';
 const deviceParameter = 'device';
 
 /** The address of the signaling server that belongs to this page's server. */
@@ -67,9 +65,6 @@ function peerServerQuery(place: PeerServerConfig | null, first: Record<string, s
   return `?${query}`.replace(/\?$/, '');
 }
 
-const queryOf = (invitation: string): URLSearchParams =>
-  new URLSearchParams(/#[^?\s]*\?(\S*)/.exec(invitation)?.[1] ?? '');
-
 /** The founder's id in an invitation, or in its part after `#`; `null` if it has none. */
 export function parseFounderId(invitation: string): MemberId | null {
   // Drop trailing punctuation: a link pasted from a sentence may end with a full stop.
@@ -79,9 +74,7 @@ export function parseFounderId(invitation: string): MemberId | null {
 
 /** The PeerServer in an invitation, or in its part after `#`; `null` for the page's own server. */
 export function parsePeerServerParams(invitation: string): PeerServerConfig | null {
-  const query = queryOf(invitation);
-  const named = { server: query.get(serverParameter), ice: query.get(iceParameter) ?? '' };
-  const place = v.safeParse(peerServerConfigSchema, named);
+  const place = v.safeParse(peerServerConfigSchema, peerServerNamedBy(invitation));
   return place.success ? place.output : null;
 }
 

@@ -1,19 +1,22 @@
 <script lang="ts">
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import ContactedHosts from './ContactedHosts.svelte';
   import EntryProblem from './EntryProblem.svelte';
   import NameForm from './NameForm.svelte';
 
   /** The page on which a guest types a name to join a room. It fits above the keyboard of a phone. */
   interface Props {
     readonly room: string;
+    /** The third parties that joining contacts. */
+    readonly hosts: readonly string[];
     readonly problem: string;
     /** Whether the check of the device can say more about `problem`. */
     readonly offersCheck: boolean;
     readonly busy: boolean;
     readonly onJoin: (name: string) => void;
   }
-  const { room, problem, offersCheck, busy, onJoin }: Props = $props();
+  const { room, hosts, problem, offersCheck, busy, onJoin }: Props = $props();
 </script>
 
 <Page title="Join {room}" section="rooms">
@@ -24,6 +27,7 @@
       {#if problem !== ''}
         <p class="tone-fail" role="alert"><EntryProblem text={problem} {offersCheck} /></p>
       {/if}
+      {#if hosts.length > 0}<ContactedHosts {hosts} />{/if}
     </div>
   {/snippet}
 </Page>

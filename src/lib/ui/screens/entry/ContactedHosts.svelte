@@ -1,0 +1,15 @@
+<script lang="ts">
+  /** Names the third parties that entering a room contacts. */
+  const { hosts }: { readonly hosts: readonly string[] } = $props();
+</script>
+
+<p class="small soft">
+  This room uses other servers, which learn your IP address when you enter:
+  <span translate="no">{hosts.join(', ')}</span>
+</p>
+
+<style>
+  span {
+    overflow-wrap: anywhere;
+  }
+</style>

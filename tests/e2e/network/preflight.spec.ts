@@ -8,6 +8,7 @@ import {
   unfoldRow,
 } from '../helpers/room.ts';
 import { expectAccessible } from '../helpers/axe.ts';
+import { noteContacts } from '../helpers/contacts.ts';
 import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 
@@ -31,6 +32,22 @@ test('the preflight of one device shows the result of every check', async ({ pag
   await expect(again).toBeEnabled();
   await expect(page.getByRole('status')).toHaveText(/^Ready/);
   await expect.poll(() => page.evaluate(() => indexedDB.databases())).toEqual([]);
+
+  // The server names somebody else's STUN server, which only a press contacts.
+  const urls = 'stun:stun.test:3478';
+  const welcome = {
+    type: 'welcome',
+    nonce: '0'.repeat(32),
+    iceServers: [{ urls }],
+    hasTurn: false,
+  };
+  await page.routeWebSocket(/signal/, (socket) => socket.send(JSON.stringify(welcome)));
+  const contacts = await noteContacts(page.context());
+  await page.reload();
+  await expect(page.getByRole('status')).toHaveText(/^Ready/);
+  expect([...contacts]).not.toContain(urls);
+  await press(page.getByRole('button', { name: 'Also test stun.test' }));
+  await expect.poll(() => [...contacts]).toContain(urls);
 });
 
 test.describe('Safari on an iPhone', () => {

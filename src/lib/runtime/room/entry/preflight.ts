@@ -1,5 +1,7 @@
 /** What a device can test before a room is opened. Each test runs by itself and leaves nothing behind. */
+import { iceHostOf } from '#signaling/rules/ice-address.ts';
 import { surveyIce, type IceSurvey } from '#runtime/mesh/webrtc/ice-survey.ts';
+import type { IceServers } from '#signaling/rules/messages.ts';
 import { WorkerClock } from '#runtime/platform/clock.ts';
 import {
   findStorageProblem,
@@ -30,7 +32,10 @@ export interface ServerCheckResult {
   readonly answerMs: number | null;
   /** Set if it answers plain requests, although its WebSocket does not. */
   readonly areSocketsBlocked?: boolean;
+  /** Whether the check asks any STUN server. */
   readonly stun: boolean;
+  /** The hosts of the STUN servers that the server names, and that the check may not contact. */
+  readonly untestedHosts?: readonly string[];
   /** Whether the members of a room get a TURN server. It cannot be tested from outside. */
   readonly turn: boolean;
 }
@@ -59,6 +64,8 @@ interface CheckedServer {
   readonly url: string;
   /** Whether it answers a plain request. */
   isUp(): Promise<boolean>;
+  /** Whether the check may contact a STUN server at this host. */
+  mayContact(host: string): boolean;
 }
 
 /** Reports all results so far, after each test. */
@@ -78,7 +85,7 @@ export async function runPreflight(
   const add = (more: Partial<PreflightResults>): void => emit((found = { ...found, ...more }));
   add({});
   const network = async (): Promise<void> => {
-    const { finding, iceServers } = await tryServer(server.url);
+    const { finding, iceServers } = await tryServer(server);
     const areSocketsBlocked = finding.answerMs === null && (await server.isUp());
     add({ server: { ...finding, areSocketsBlocked } });
     add({ ice: await surveyIce(iceServers) });
@@ -95,20 +102,28 @@ interface ServerTrial {
 }
 
 /** Waits for the server's welcome, without entering a room. */
-function tryServer(url: string): Promise<ServerTrial> {
+function tryServer(server: CheckedServer): Promise<ServerTrial> {
   const startedAt = performance.now();
-  const socket = new WebSocket(url);
+  const socket = new WebSocket(server.url);
   return new Promise((resolve) => {
-    const end = (answerMs: number | null, iceServers: RTCIceServer[], turn: boolean): void => {
+    const end = (answerMs: number | null, named: IceServers, turn: boolean): void => {
       socket.close();
-      resolve({ finding: { answerMs, stun: iceServers.length > 0, turn }, iceServers });
+      const hosts = new Set(named.map(({ urls }) => iceHostOf(urls)));
+      const untestedHosts = [...hosts].filter((host) => !server.mayContact(host));
+      const iceServers = named
+        .filter(({ urls }) => server.mayContact(iceHostOf(urls)))
+        .map(toRtcIceServer);
+      resolve({
+        finding: { answerMs, stun: iceServers.length > 0, untestedHosts, turn },
+        iceServers,
+      });
     };
     setTimeout(() => end(null, [], false), serverMs);
     socket.onclose = () => end(null, [], false);
     socket.onmessage = ({ data }: MessageEvent<unknown>) => {
       const message = parseServerMessage(data);
       if (message?.type !== 'welcome') return;
-      end(performance.now() - startedAt, message.iceServers.map(toRtcIceServer), message.hasTurn);
+      end(performance.now() - startedAt, message.iceServers, message.hasTurn);
     };
   });
 }

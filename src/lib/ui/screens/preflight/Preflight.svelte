@@ -6,7 +6,7 @@
 
   /** The page that checks whether this device can run a replica, and suggests a remedy for each problem. */
   const preflight = new DeviceCheck();
-  const { checks, summary, running } = $derived(preflight);
+  const { checks, summary, running, untestedHosts } = $derived(preflight);
   onMount(() => void preflight.run());
 
   const marks = {
@@ -42,6 +42,11 @@
     <button type="button" disabled={running} onclick={() => void preflight.run()}>
       <Text value={running ? 'Looking…' : 'Look again'} />
     </button>
+    {#if untestedHosts.length > 0 && !running}
+      <button type="button" onclick={() => void preflight.runWithUntestedHosts()}>
+        <Text value="Also test {untestedHosts.join(', ')}" />
+      </button>
+    {/if}
     <p class="small soft">
       To test the links between devices, start a room and let the others join. The lobby shows a
       table of round trips.

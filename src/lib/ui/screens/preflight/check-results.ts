@@ -112,10 +112,16 @@ function hostResult({ webRtc, kinds, named }: IceSurvey): CheckResult {
 
 function stunResult(
   { webRtc, kinds }: IceSurvey,
-  { answerMs, stun }: ServerCheckResult,
+  { answerMs, stun, untestedHosts = [] }: ServerCheckResult,
 ): CheckResult {
   if (!webRtc || answerMs === null) return fair('Needs WebRTC and the server.', '');
   if (kinds.includes('srflx')) return good('A STUN server told this device its address.');
+  if (untestedHosts.length > 0) {
+    return fair(
+      `The server names ${untestedHosts.join(', ')}, which this check has not contacted.`,
+      'Press “Also test …” below. A STUN server learns your IP address.',
+    );
+  }
   if (!stun) return good('The server offers none. It relays where no direct link opens.');
   return fair(
     'It found no other address. That is normal on the server’s own device; elsewhere UDP is blocked.',

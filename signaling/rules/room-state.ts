@@ -182,5 +182,5 @@ export const matchesRoomVersion = (
 /** The door's decision about `arrival`. A member that wiped its disk has a new key, so it may ask even at a locked door. */
 export function admissionAt({ policy }: SignalingRoom, { member, wiped }: RoomEntrant): Admission {
   const admission = admissionOf(policy, member.id);
-  return admission === 'locked' && wiped ? 'waiting' : admission;
+  return admission === 'locked' && wiped && !policy?.door.isPrivate ? 'waiting' : admission;
 }

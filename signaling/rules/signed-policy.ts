@@ -85,6 +85,8 @@ export const doorSchema = v.strictObject({
    * removed, so `removed` cannot overflow. At an `open` door, newcomers wait until a facilitator's tab has listed them.
    */
   allowListOnly: v.exactOptional(v.literal(true)),
+  /** Set in a demo until *Add your phone*. Whatever `entry` says, it is then locked, and admits its browser's tabs. */
+  isPrivate: v.exactOptional(v.literal(true)),
   /** If set, only the facilitators and these people are members. All others are hall guests. */
   hall: v.exactOptional(v.strictObject({ members: idsSchema(policyLimits.hallMembersMax) })),
 });
@@ -136,17 +138,17 @@ export type Admission = 'admitted' | 'waiting' | 'locked' | 'removed';
 /** The decision of `policy` about the person with this id. `null`: no policy is known yet, and the door is open. */
 export function admissionOf(policy: SignedPolicy | null, id: string): Admission {
   if (!policy) return 'admitted';
-  const { entry, removed } = policy.door;
+  const { entry, removed, isPrivate } = policy.door;
   const member = id as MemberId;
   if (facilitatorsOf(policy).includes(member)) return 'admitted';
   if (removed.includes(member)) return 'removed';
   if (!hasAllowList(policy.door) || isOnDoorList(policy.door, id)) return 'admitted';
-  return entry === 'locked' ? 'locked' : 'waiting';
+  return entry === 'locked' || isPrivate ? 'locked' : 'waiting';
 }
 
 /** Whether `door` admits only the people on its list. */
-export const hasAllowList = ({ entry, allowListOnly }: Door): boolean =>
-  entry !== 'open' || allowListOnly === true;
+export const hasAllowList = ({ entry, allowListOnly, isPrivate }: Door): boolean =>
+  entry !== 'open' || allowListOnly === true || isPrivate === true;
 
 /** Caches each allow list as a set, because the server looks up every hall guest. */
 const lists = new WeakMap<Door, ReadonlySet<string>>();
@@ -230,8 +232,8 @@ export function policyText(policy: Omit<SignedPolicy, 'signature'>): string {
   const people = [door.admitted, door.removed].map((ids) => ids.join(','));
   const words = [number, roomConfig, signerKey, door.entry, ...people, delegationText(delegation)];
   const hall = door.hall?.members.join(',') ?? 'none';
-  const only = door.allowListOnly ? ' allow-list-only' : '';
-  return `synod/order/1 ${words.join(' ')} guests:${door.admittedGuests} hall:${hall}${only}`;
+  const flags = (door.allowListOnly ? ' allow-list-only' : '') + (door.isPrivate ? ' private' : '');
+  return `synod/order/1 ${words.join(' ')} guests:${door.admittedGuests} hall:${hall}${flags}`;
 }
 
 /** Signs the UTF-8 bytes of a text with Ed25519. Keys and signatures are hex. */

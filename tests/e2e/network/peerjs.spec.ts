@@ -3,6 +3,7 @@
  * rooms have only stand-ins for PeerJS and its server.
  */
 import type { Page } from '@playwright/test';
+import { noteContacts } from '../helpers/contacts.ts';
 import { pressInRoomMenu } from '../helpers/controls.ts';
 import { runDemo, waitForFirstCommit } from '../helpers/demo.ts';
 import { expect, ServerProcess, test } from '../helpers/fixtures.ts';
@@ -114,7 +115,7 @@ test(
 );
 
 test(
-  'a demo links its tabs by WebRTC while the PeerServer is down, and another device joins when it is back',
+  'a demo contacts nobody until its sheet has named the PeerServer, and another device joins when that is up',
   { tag: '@tabs' },
   async ({ browser, page, consoleErrors, atEnd }) => {
     consoleErrors.expect(/404.*\/addresses|WebSocket connection/);
@@ -123,9 +124,10 @@ test(
     const peers = await ServerProcess.startPeerServer();
     atEnd(() => peers.kill());
     await peers.kill();
+    const contacts = await noteContacts(page.context());
     await page.goto(`${host.url}/#/rooms`);
     await page.getByLabel('PeerServer', { exact: true }).fill(peers.url);
-    await page.getByLabel('STUN').fill('');
+    await page.getByLabel('STUN').fill('stun:127.0.0.1:3478');
     const tabs = await runDemo(page, 'raft');
     await waitForFirstCommit(page);
     await tabAt(tabs, 1).reload();
@@ -137,15 +139,30 @@ test(
     const note = page.getByText('The PeerServer does not answer.');
     await expect(note).toBeHidden();
     await press(buttonNamed(page, 'Add your phone'));
+    const peersHost = new URL(peers.url).host;
+    await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([
+      peersHost,
+      '127.0.0.1',
+    ]);
+    expect([...contacts]).toEqual([]);
+    await press(buttonNamed(page, 'Let other devices in'));
     await expect(note).toBeVisible();
     await peers.restart();
     for (const tab of tabs) await expect.poll(() => signalingOn(tab)).toBe('connected');
     const guest = await browser.newPage({ reducedMotion: 'reduce' });
     atEnd(() => guest.close());
-    await guest.goto((await readRoomView(page, 'header')).inviteUrl);
+    const guestContacts = await noteContacts(guest.context());
+    const { inviteUrl } = await readRoomView(page, 'header');
+    await guest.goto(inviteUrl.replace('#/r/', '#/watch/'));
+    await expect(buttonNamed(guest, 'Enter the room')).toBeVisible();
+    await guest.goto(inviteUrl);
+    await expect(guest.getByText(peersHost)).toBeVisible();
+    expect([...guestContacts]).toEqual([]);
     await enterName(guest, 'Zoe');
     await waitForFirstCommit(guest);
     await expect.poll(() => pathsOn(guest)).toHaveLength(3);
+    // PeerJS has loaded, and has used none of its own servers.
+    expect([...contacts]).toEqual([peersHost, 'stun:127.0.0.1:3478']);
   },
 );
 

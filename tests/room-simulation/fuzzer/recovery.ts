@@ -467,6 +467,12 @@ export class RecoveryCheck {
     if (roomConfig.presenter) void lessons?.controls.dispatch({ type: 'leave' });
     else void screen.runningActivity?.set(() => null);
     if (view?.door?.entry !== 'open') void facilitatorActions.setEntry('open');
+    // A private demo keeps out all who are not in its browser.
+    if (
+      screen.session.door.isPrivate &&
+      people.some(({ browser }) => browser !== room.founder.browser)
+    )
+      void facilitatorActions.seatNewcomers();
     if (!roomConfig.hallWrites) void facilitatorActions.allowHallWrites(true);
     if (roomConfig.rollCall) void facilitatorActions.cancelRollCall();
     if (this.#oracle.script) letBackIn(screen, this.#admitted);

@@ -78,12 +78,12 @@ test.each([
   ),
 );
 
-test('a guest who came before the sheet waits for it, and a watcher never gets a seat', () =>
+test('a guest who came before the sheet enters after it, and a watcher never gets a seat', () =>
   inDemo(async (room, ana) => {
     room.invite({}, 'watch');
     const zoe = inviteAs(room, 'Zoe');
     await room.pass(screenWaitMsMax);
-    expect([epochOn(zoe), viewOf(zoe).header.seated]).toEqual([1, false]);
+    expect([epochOn(ana), zoe.view]).toEqual([1, null]);
     addYourPhone(ana);
     await expectCommitting(room, zoe);
     room.invite({}, 'watch');

@@ -12,6 +12,7 @@ import { playFuzzPlan } from '../fuzzer/play-plan.ts';
 import { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, writeKey } from './helpers/actions.ts';
+import { enterName, entryPageOn } from './helpers/guests.ts';
 import { giveLecturerCommand, startLesson } from './helpers/lessons.ts';
 import { epochOn, expectStored, sessionOf, storeKeysOn, viewOf } from './helpers/screen.ts';
 import {
@@ -127,24 +128,24 @@ test('a new tab keeps nothing of the storage that it got from its opener', () =>
     expect(sessionOf(ben).id).not.toBe(sessionOf(ana).id);
   }));
 
-test('a stranger with the code gets no seat and no right, and a guessed or used ticket gets nothing', () =>
+test('a stranger with the code stays outside, and a guessed or used ticket gets nothing', () =>
   play(async (room) => {
     const ana = await pressRun(room, 'raft', ['opens', 'slow']);
     const { code } = await waitFor(room, 5_000, () => ana.screen?.session);
     const stranger = new Person(room.world, room.world.addBrowser('Zoe'), `#/r/${code}`);
-    room.people.push(stranger);
+    await enterName(room, stranger);
     const elsewhere = loadTab(room, stranger, 'Eva');
-    await waitFor(room, 5_000, () => stranger.view);
+    await waitFor(room, 5_000, () => entryPageOn(stranger) === 'roomLocked');
     loadTab(room, ana, 'Eva').tab.close();
-    await expectOnScreens(room, [ana, stranger], seatsOn, ['Ana', 'Ben', 'Bot 1']);
-    expect(mayOrder(stranger)).toBe(false);
+    await expectOnScreens(room, [ana], seatsOn, ['Ana', 'Ben', 'Bot 1']);
+    expect(stranger.view).toBeNull();
 
     const refused = [elsewhere, loadTab(room, ana, 'guess'), loadTab(room, ana, 'Ben')];
     await expectOnScreens(room, refused, ({ tab }) => tab.invited?.state, 'unknown');
     expect(refused.map(({ place }) => place?.at)).toEqual(['home', 'home', 'home']);
     const channel = present(present(ana.tab.page).platform.openChannel('synod-tabs'));
     for (const ticket of ['guess', 'Ben'])
-      channel.postMessage({ type: 'entering', ticket, code, member: stranger.memberId });
+      channel.postMessage({ type: 'entering', ticket, code, member: 'f'.repeat(32) });
     await room.pass(3_000);
     expect(seatsOn(ana)).toEqual(['Ana', 'Ben', 'Bot 1']);
     expect(sessionOf(ana).facilitators).toHaveLength(2);

@@ -7,6 +7,7 @@ import { pressRun } from '../demo.ts';
 import type { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import type { PeerServerKind, PeerSocket, SimulatedPeerServer } from '../world/peer-server.ts';
+import { addYourPhone } from './helpers/demo-guests.ts';
 import { expectText, expectWithin, plainDevices, waitFor } from './helpers/story.ts';
 
 type Story = (room: SimulatedRoom, ana: Person, server: SimulatedPeerServer) => Promise<void>;
@@ -202,6 +203,7 @@ describe('at a server that greets late', () => {
       await pressRun(room, 'raft', ['opens', 'opens']);
       const seatsOf = ({ view }: Person) => view?.seats.filter(({ summary }) => summary).length;
       await expectWithin(room, 8_000, () => room.people.map(seatsOf), [3, 3, 3]);
+      addYourPhone(room.founder);
       await expectTogether(room, 90_000);
     }));
 });

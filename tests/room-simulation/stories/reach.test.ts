@@ -15,6 +15,7 @@ import { playFuzzPlan } from '../fuzzer/play-plan.ts';
 import { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, startNextEpoch } from './helpers/actions.ts';
+import { addYourPhone } from './helpers/demo-guests.ts';
 import { convictedNamesOn, seatOn, sessionOf, viewOf } from './helpers/screen.ts';
 import {
   expectOnScreens,
@@ -265,13 +266,13 @@ test('the channel carries faults between the tabs of a demo, and nothing else', 
 test('a guest’s browser and the laptop cannot act on each other, even with a forged list of demos', () =>
   inDemo('raft', 'tabs', async (room, [ana, ben]) => {
     room.shareLink();
+    addYourPhone(ana);
     const guest = room.invite();
     const { code, platform } = await waitFor(room, screenWaitMsMax, () => guest.screen?.session);
     platform.browserStorage.set('synod-demo', code);
     await waitFor(room, screenWaitMsMax, () =>
       sessionOf(ana).links.hasProvedKey(sessionOf(guest).id),
     );
-    await startNextEpoch(room);
     await waitFor(room, screenWaitMsMax, () => conditionOf(guest) === 'running');
     await room.pass(2_000);
     expect(viewOf(guest).header.isDemo).toBe(true);

@@ -71,7 +71,8 @@ export class SimulatedPage {
       webRtc: this.#webRtc(),
       claimPeerId: (options) =>
         claimSimulatedPeerId(world.peerServer, thread, this.#webRtc(), options),
-      deviceCapabilities: async () => {
+      deviceCapabilities: async (iceServers) => {
+        for (const { urls } of iceServers) world.usedIceServers.add(String(urls));
         const secure = device.traits.isSecure;
         return { webRtc: true, candidates: ['host'], secure, persisted: false };
       },
@@ -110,6 +111,7 @@ export class SimulatedPage {
     return {
       isAvailable: () => true,
       start: (options, events) => {
+        for (const { urls } of options.iceServers) this.#world.usedIceServers.add(String(urls));
         const attempt = new SimulatedPeerConnection(this.#world, this.thread, options, events);
         this.channels.push(attempt);
         return attempt;

@@ -10,6 +10,7 @@ import type { LanAddress } from '#signaling/rules/lan-address.ts';
 import { signalingLimits, signalingSocketPath } from '#signaling/rules/messages.ts';
 import { workCostsInBytes, type SocketMeter } from '#signaling/limits/budgets.ts';
 import type { ServerPlatform } from '#signaling/platform.ts';
+import type { IceServers } from '#signaling/rules/messages.ts';
 import { createSignalingServer } from '#signaling/server.ts';
 import type { Socket, SocketEvents } from '#runtime/platform/platform.ts';
 import { SimulatedConnection } from './connection.ts';
@@ -160,6 +161,8 @@ export class SimulatedServer {
   thread: SimulatedThread;
   /** The metrics of the running process. */
   registry = new Registry();
+  /** The STUN servers that it names to each tab. */
+  iceServers: IceServers = [];
   #http = new EventEmitter();
   #sockets: SimulatedSocket[] = [];
 
@@ -214,6 +217,7 @@ export class SimulatedServer {
       server: this.#http as HttpServer,
       platform: platformOf(thread),
       sockets,
+      iceServersFor: () => this.iceServers,
       log: { info: () => undefined, warn: noteError, error: (_, error) => noteError(error) },
     });
     this.registry = server.registry;

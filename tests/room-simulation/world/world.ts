@@ -20,6 +20,8 @@ export class SimulatedWorld {
   readonly keys = new SimulatedKeys();
   readonly server: SimulatedServer;
   readonly peerServer: SimulatedPeerServer;
+  /** The addresses of all STUN and TURN servers that any page has given to WebRTC. */
+  readonly usedIceServers = new Set<string>();
   /** By the numbers that stand for their offers and answers. */
   readonly attempts: SimulatedPeerConnection[] = [];
   /** Those with a browser. */

@@ -65,6 +65,10 @@
           'It sees names, network addresses, and who meets whom. It cannot read the messages that it relays. There are no accounts and no cookies.',
         ],
         [
+          'Other servers',
+          'A room with other devices may use a PeerServer and STUN servers, which see your network address. A demo contacts none until you add a phone, and names them first.',
+        ],
+        [
           'Forget me',
           'The button at the foot of this page deletes what this browser keeps. A seat that a tab still uses stays, and so does the copy of the files while you are offline.',
         ],

@@ -10,6 +10,8 @@
   import { setPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import { media } from '#ui/base/kit/styles/media.ts';
+  import { setPrivateDemo } from '#ui/panels/facilitator/private-demo-context.ts';
+  import PrivateDemoNote from '#ui/panels/facilitator/PrivateDemoNote.svelte';
   import BlankWall from '#ui/panels/people/BlankWall.svelte';
   import { setPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
   import PeopleSheet from '#ui/panels/people/PeopleSheet.svelte';
@@ -67,6 +69,16 @@
   setTextFilter(() => screen.filterText);
   setPeopleDirectory(() => screen.peopleDirectory);
   setTimeTravel(() => screen.timeTravel);
+  setPrivateDemo(() => {
+    if (!app.isPrivateDemo) return null;
+    // The screen may be a bot's, so the tab's person invites.
+    const { own } = screens;
+    const invite = () => void own?.facilitatorActions.seatNewcomers();
+    return {
+      thirdParties: app.thirdParties,
+      invite: own?.view?.header.facilitator ? invite : null,
+    };
+  });
   const { lessons, lessonsLoader: loader, seatChoice } = $derived(screen);
   $effect(() => {
     screen.session.controls.onWipe = onWipe;
@@ -239,7 +251,7 @@
       url={view.header.inviteUrl}
       names={presentGuestNames(view)}
     >
-      <EmptyLobbyHelp {view} />
+      {#if app.isPrivateDemo}<PrivateDemoNote />{:else}<EmptyLobbyHelp {view} />{/if}
       {#snippet notes()}<RoomNotes header={view.header} actions={room} />{/snippet}
       {#snippet foot()}
         <SlideFoot {screen} {view} actions={room} isWall>

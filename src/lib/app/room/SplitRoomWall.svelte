@@ -4,6 +4,7 @@
   import Menu from '#ui/base/kit/overlays/Menu.svelte';
   import ThemeToggle from '#ui/base/kit/controls/ThemeToggle.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import PrivateDemoNote from '#ui/panels/facilitator/PrivateDemoNote.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import GroupControls from '#ui/screens/groups/GroupControls.svelte';
@@ -72,7 +73,8 @@
   url={header.inviteUrl}
   orders={header.facilitator ? orders : undefined}
 >
-  {#snippet notes()}<RoomNotes {header} {actions} hasHeadline isWall />{/snippet}
+  {#snippet notes()}<RoomNotes {header} {actions} hasHeadline isWall />
+    {#if groups.board?.isGathering}<PrivateDemoNote />{/if}{/snippet}
   {#snippet foot()}
     <Menu label="Menu" icon="menu" opensUp>
       {#if agendaStatus}{@render commands(agendaStatus, 'skip')}{@render groupButtons()}{/if}

@@ -2,6 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { parseRoomCode, type SignalingError } from '#signaling/rules/messages.ts';
 import { saveBuildVersion } from '#runtime/room/entry/room-record.ts';
+import { DemoPrivacy } from '#runtime/room/entry/demo-privacy.ts';
 import type { GroupFollower } from '#runtime/groups/follower.ts';
 import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
@@ -81,6 +82,8 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   /** Explains that a seat is missing from {@link seatOffers} because of its version; empty if none is. */
   seatVersionProblem = $state('');
   problem = $state('');
+  /** Whether the room is a demo before *Add your phone*. */
+  isPrivateDemo = $state(false);
   busy = $state(false);
   readonly rendezvous: RendezvousChoice;
   readonly lifecycle: TabLifecycle;
@@ -109,8 +112,8 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   /** The last room link that this tab followed. It is kept while the page asks for the user's name. */
   #link: RoomLink | null = null;
   #onOpen: OnOpen | null = null;
-  /** Whether the room that this tab is opening is for this browser, and so can do without a server. */
-  #isServerOptional = false;
+  /** Whether the room that this tab is opening is for this browser, and so is private and can do without a server. */
+  #isForThisBrowser = false;
   /** Whether this seat was last used by another version of the app. */
   #isUpgraded = false;
   #stopListening: () => void = () => undefined;
@@ -146,6 +149,12 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
   /** Whether the page's own server keeps this tab waiting. *Check this device* tests that server. */
   get waitsForOwnServer(): boolean {
     return this.signaling.state === 'reconnecting' && this.rendezvous.place === null;
+  }
+
+  /** The third parties that this room contacts unless it is a private demo; `null` until our server has named them. */
+  get thirdParties(): readonly string[] | null {
+    if (this.rendezvous.place === null && this.signaling.state !== 'connected') return null;
+    return this.rendezvous.thirdParties(this.#connection?.namedIceServers ?? []);
   }
 
   /** Lazily loads the modules that a room member needs; call it early to prefetch. Resolves to `null` on failure. */
@@ -185,7 +194,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
       if (use === 'for this browser') await this.rendezvous.allowWithoutServer();
       if (!(await this.#checkRendezvous())) return;
       this.#onOpen = onOpen;
-      this.#isServerOptional = use === 'for this browser';
+      this.#isForThisBrowser = use === 'for this browser';
       await this.#enterWithSeat(
         await createSeat(this.platform, { room: '', name, role: 'facilitator' }),
       );
@@ -298,12 +307,13 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     const connection = this.#connection;
     const [handle] = this.#rooms;
     if (!connection || !handle) return;
+    const use = this.isPrivateDemo ? 'for this browser' : 'for guests';
     this.#connection = null;
     this.#leave('it went to another room');
     this.#abandoned = new AbandonedRoom(connection, handle);
     this.#link = null;
     this.place = { at: 'entering' };
-    await this.startRoom(handle.seat.name);
+    await this.startRoom(handle.seat.name, null, use);
   }
 
   /** Leaves a room whose facilitators are gone for the room of `invitation`, with the same name. */
@@ -393,11 +403,18 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.#isUpgraded = await saveBuildVersion(seat);
     const peers = await this.rendezvous.resolveFor(seat);
     if (!peers.ok) return this.#showNotice('problem', peers.error);
+    this.isPrivateDemo = this.#isForThisBrowser || this.tabs.isPrivateDemo(seat.room);
+    const privacy = new DemoPrivacy({ isPrivate: this.isPrivateDemo });
+    privacy.onChange(() => {
+      this.tabs.notePrivacy(seat.room, privacy);
+      if (connection === this.#connection) this.isPrivateDemo = privacy.isPrivate;
+    });
     const options: RoomConnectionOptions<HallView> = {
       platform: this.platform,
       seat,
       founder: this.#link?.code === seat.room ? this.#link.founder : null,
       rendezvous: peers.rendezvous,
+      privacy,
       wantsSeat: how !== 'to watch',
       cameBackWiped: how === 'came back wiped',
       wantedGroup,
@@ -423,6 +440,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
       case 'inside': {
         const { code, founder } = event.handle.session;
         this.#handle = event.handle;
+        this.tabs.notePrivacy(code, { isPrivate: this.isPrivateDemo });
         this.#home = { link: { code, founder }, place: { at: 'room', code } };
         this.#onMember(event.handle);
         this.#abandoned?.inviteTo(event.handle);
@@ -490,9 +508,10 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
 
   /** Handles a failed connection to signaling while this tab is still outside its room. */
   async #onConnectionFailed(seat: Seat, why: string): Promise<void> {
-    if (this.#isServerOptional && this.waitsForOwnServer) return this.#startWithoutServer(seat);
-    // Do not report an unreachable PeerServer if another tab has invited this one: it can enter without a server.
-    if (!this.waitsForOwnServer && this.tabs.skipsLobbyOf === seat.room) return;
+    if (this.#isForThisBrowser && this.waitsForOwnServer) return this.#startWithoutServer(seat);
+    // A tab that another tab has invited needs no PeerServer, and says by itself if that tab does not answer.
+    const waitsForTab = !this.waitsForOwnServer || (this.isPrivateDemo && why !== '');
+    if (waitsForTab && this.tabs.skipsLobbyOf === seat.room) return;
     const text = await this.rendezvous.retryText(why);
     const isStillFailing = this.signaling.state === 'reconnecting' && !this.#currentRoom;
     if (isStillFailing) this.problem = text;
@@ -568,7 +587,8 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
     this.#abandoned?.leave(reason);
     this.#abandoned = null;
     this.#onOpen = null;
-    this.#isServerOptional = false;
+    this.#isForThisBrowser = false;
+    this.isPrivateDemo = false;
     this.#handle = null;
     this.#group = null;
     this.#home = null;

@@ -3,6 +3,7 @@ import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import { loadPeerServerConfig } from '#runtime/room/entry/room-record.ts';
 import type { Seat } from '#runtime/room/seats/seats.ts';
 import { delay } from '#runtime/platform/clock.ts';
+import { iceHostOf } from '#signaling/rules/ice-address.ts';
 import { parseRoomCode } from '#signaling/rules/messages.ts';
 import {
   parseFounderId,
@@ -12,6 +13,7 @@ import {
   roomHash,
   rendezvousFor,
 } from '#ui/base/addresses/addresses.ts';
+import { peerServerHostsOf } from '#ui/base/addresses/peer-server-params.ts';
 import { SiteAddress } from '#ui/base/addresses/site-address.svelte.ts';
 import { blockedSocketsText } from '#ui/base/kit/text/notices.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
@@ -102,6 +104,14 @@ export class RendezvousChoice {
     const used = await loadPeerServerConfig(seat);
     this.place ??= used;
     return rendezvousFor(this.#platform, this.place);
+  }
+
+  /** The hosts besides this site that a room contacts. `named` are the STUN and TURN servers that our own server names. */
+  thirdParties(named: readonly RTCIceServer[]): readonly string[] {
+    if (this.place !== null) return peerServerHostsOf(this.place, this.#platform.href());
+    const own = this.site.allUrls.map((url) => new URL(url).hostname);
+    const hosts = named.flatMap(({ urls }) => urls).map(iceHostOf);
+    return [...new Set(hosts)].filter((host) => !own.includes(host));
   }
 
   /** The message to show while reconnecting to the server. `why` is the server's reason, or empty if it gave none. */

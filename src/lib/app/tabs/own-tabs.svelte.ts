@@ -78,6 +78,8 @@ const demoKey = 'synod-demo';
 const noPathKey = 'synod-demo-no-path';
 /** A third such list: the unused tickets for which any tab has given an invitation, each with its room's code. */
 const ticketsKey = 'synod-tickets';
+/** A fourth: the codes of demos that are no longer private. A new tab must know that before it has a room config. */
+const invitedKey = 'synod-demo-invited';
 const listedMax = 32;
 
 export class OwnTabs {
@@ -142,6 +144,17 @@ export class OwnTabs {
   /** Whether the room with this code began as a demo in this browser. */
   isDemo(code: string): boolean {
     return this.#list(demoKey).includes(code);
+  }
+
+  /** Whether the room with this code is a demo of this browser before *Add your phone*. */
+  isPrivateDemo(code: string): boolean {
+    return this.isDemo(code) && !this.#list(invitedKey).includes(code);
+  }
+
+  /** Tells this browser's later pages whether the room with this code is a private demo. */
+  notePrivacy(code: string, { isPrivate }: { readonly isPrivate: boolean }): void {
+    if (isPrivate && !this.isDemo(code)) this.#addToList(demoKey, [code]);
+    if (!isPrivate && this.isPrivateDemo(code)) this.#addToList(invitedKey, [code]);
   }
 
   /** Whether the demo in the room `code` has only bots because WebRTC could not link two tabs. */
@@ -229,7 +242,6 @@ export class OwnTabs {
     this.#starting = host;
     this.skipsLobbyOf = code;
     this.awaitedTabs = 0;
-    this.#addToList(demoKey, [code]);
     // Take a seat explicitly. Otherwise an agenda left in this tab would turn the tab into a wall.
     host.seatChoice.choose(true);
     const stopReporting = repeatOnClock(clock, 1_000, () =>

@@ -83,6 +83,11 @@ export class RoomConnection<View extends HallContent = HallContent> {
     return [this.groups.entry?.room ?? null, this.#side].filter((entry) => entry !== null);
   }
 
+  /** The STUN and TURN servers that signaling has named to this tab as a member. */
+  get namedIceServers(): readonly RTCIceServer[] {
+    return this.#side instanceof HallEntry ? [] : (this.#side?.namedIceServers ?? []);
+  }
+
   /** Enters the room as a member or as a hall guest, whichever this seat was last. */
   async start(): Promise<void> {
     const { seat, expectsHall } = this.#options;

@@ -35,7 +35,7 @@ export function inDemo(story: DemoStory, setup: DemoSetup = {}): Promise<void> {
   });
 }
 
-/** What opening the sheet *Add your phone* does. */
+/** What the sheet *Add your phone* does, at once or after *Let other devices in*. */
 export const addYourPhone = ({ screen }: Person): void =>
   void present(screen).facilitatorActions.seatNewcomers();
 

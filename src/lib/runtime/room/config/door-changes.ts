@@ -19,13 +19,24 @@ export const promotedGuestsMax = policyLimits.hallMembersMax - policyLimits.depu
 
 /** Sets the room's entry mode. When entry becomes restricted, everybody in `listed` stays admitted, even if absent. */
 export function withEntryMode(door: Door, entry: Door['entry'], listed: readonly MemberId[]): Door {
-  if (entry === 'open' && !door.allowListOnly) {
+  if (!hasAllowList({ ...door, entry })) {
     const { removed, hall } = door;
     return { entry, admitted: [], admittedGuests: '', removed, ...(hall && { hall }) };
   }
   if (hasAllowList(door)) return { ...door, entry };
   return { ...door, entry, admitted: without(listed, door.removed) };
 }
+
+/** Closes a demo to all but the facilitators and `listed`. */
+export const withPrivacy = (door: Door, listed: readonly MemberId[]): Door => ({
+  ...withEntryMode(door, 'locked', listed),
+  entry: door.entry,
+  isPrivate: true,
+});
+
+/** Lets the entry mode of a private demo take effect. */
+export const withoutPrivacy = ({ isPrivate: _isPrivate, ...door }: Door): Door =>
+  withEntryMode(door, door.entry, []);
 
 /** Approves `ids`, or undoes their removal. If the list gets too long, it loses people who are not `present` first. */
 export function withMembersAdmitted(

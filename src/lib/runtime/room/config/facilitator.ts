@@ -14,6 +14,7 @@ import {
 import { nextConfigCounterValue, type RoomConfig, type PartitionSides } from './room-config.ts';
 import { firstFacilitatorOf } from '../entry/hall-hosting.ts';
 import type { RoomConfigUpdate } from './config-store.ts';
+import { withoutPrivacy } from './door-changes.ts';
 import { EpochChanger } from './epoch-changer.ts';
 import {
   assignRandomNames,
@@ -123,9 +124,12 @@ export class Facilitator {
     return this.#update(() => ({ keepWriting }));
   }
 
-  /** From now on, newcomers get seats without a press. */
+  /** Ends a demo's privacy. From now on, other devices can enter, and get seats without a press. */
   seatNewcomers(): Promise<void> {
-    return this.#update(() => ({ seatsNewcomers: true }));
+    return this.#session.configStore.updateWithDoor(({ roomConfig, door }) => ({
+      roomConfig: { ...roomConfig, seatsNewcomers: true },
+      door: withoutPrivacy(door),
+    }));
   }
 
   /** Whether the guests of the hall may write. If not, their writes that wait are refused. */

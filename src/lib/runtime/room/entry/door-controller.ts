@@ -26,6 +26,7 @@ import {
   withManyRemoved,
   withMembersRemoved,
   withOthersRemoved,
+  withPrivacy,
 } from '../config/door-changes.ts';
 import type { Facilitator } from '../config/facilitator.ts';
 import type { RoomConfigAndDoor } from '../config/next-epoch.ts';
@@ -154,6 +155,14 @@ export class DoorController {
 
   setEntry(entry: Door['entry']): Promise<void> {
     return this.#change((door, listed) => withEntryMode(door, entry, listed));
+  }
+
+  /** Refuses all newcomers of a demo, unless a facilitator has invited them. */
+  makePrivate(): Promise<void> {
+    const listed = this.#listed();
+    return this.#session.configStore.updateWithDoor(({ roomConfig, door }) =>
+      roomConfig.seatsNewcomers ? {} : { door: withPrivacy(door, listed) },
+    );
   }
 
   /** Approves guests who wait, or undoes removals. */

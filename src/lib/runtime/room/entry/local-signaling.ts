@@ -1,6 +1,7 @@
 /**
  * Signaling between the tabs of one browser, over a BroadcastChannel. With it, a room without a server of ours needs its
- * PeerServer only for other devices. No tab hosts it: each repeats that it is here.
+ * PeerServer only for other devices. No tab hosts it: each repeats that it is here. A private demo also admits its tabs
+ * by it, on our own server too.
  *
  * Only pages of this site in this browser can send or read these messages. They are believed no more than a server's: the
  * links are WebRTC, prove both keys, and enforce the door.
@@ -49,15 +50,15 @@ export interface LocalSignalingOptions {
   /** The number of this page load of `member`. */
   readonly page: number;
   /** ICE servers, which may help where a VPN hides the device's own addresses. No link waits for them. */
-  readonly iceServers: readonly RTCIceServer[];
+  readonly iceServers: () => readonly RTCIceServer[];
   readonly emit: (event: LocalSignalingEvent) => void;
 }
 
 /** What a member knows of its room. */
 interface EnteredRoom {
   readonly founder: MemberId;
-  /** Whether to welcome `newcomer`. A refused one gets no answer here, and learns the reason through the PeerServer. */
-  admits(newcomer: PresentMember): boolean;
+  /** Whether to welcome `newcomer`. A refused one gets no answer here, and learns the reason through the server. */
+  admits(newcomer: PresentMember): Promise<boolean>;
 }
 
 interface OtherTab {
@@ -68,7 +69,6 @@ interface OtherTab {
 
 export class LocalSignaling implements MeshSignaling {
   readonly connected = true;
-  readonly iceServers: readonly RTCIceServer[];
   readonly #options: LocalSignalingOptions;
   readonly #self: MemberId;
   readonly #others = new Map<MemberId, OtherTab>();
@@ -79,10 +79,9 @@ export class LocalSignaling implements MeshSignaling {
 
   /** Asks the other tabs for a `welcome`, until {@link enter} is called. */
   constructor(options: LocalSignalingOptions) {
-    const { platform, clock, code, member, iceServers } = options;
+    const { platform, clock, code, member } = options;
     this.#options = options;
     this.#self = member.id as MemberId;
-    this.iceServers = iceServers;
     // Tabs of different versions must not share a cluster.
     this.#channel = platform.openChannel(`synod-room/${buildVersion}/${code}`);
     if (this.#channel) {
@@ -92,6 +91,10 @@ export class LocalSignaling implements MeshSignaling {
     }
     this.#stopRepeating = repeatOnClock(clock, repeatEveryMs, () => this.#tick());
     this.#announce();
+  }
+
+  get iceServers(): readonly RTCIceServer[] {
+    return this.#options.iceServers();
   }
 
   /** The members in the other tabs of this browser. */
@@ -147,12 +150,8 @@ export class LocalSignaling implements MeshSignaling {
     if ('to' in message && message.to !== this.#self) return;
     switch (message.type) {
       case 'join':
-        if (!room?.admits(message.member)) return;
-        return this.#post({
-          type: 'welcome',
-          to: message.member.id as MemberId,
-          founder: room.founder,
-        });
+        if (room) void this.#onJoin(room, message.member);
+        return;
       case 'welcome':
         return this.#options.emit({ type: 'welcome', founder: message.founder });
       case 'here':
@@ -164,6 +163,11 @@ export class LocalSignaling implements MeshSignaling {
       case 'signal':
         return this.#receive?.(message.from, message.data);
     }
+  }
+
+  async #onJoin(room: EnteredRoom, newcomer: PresentMember): Promise<void> {
+    if (await room.admits(newcomer))
+      this.#post({ type: 'welcome', to: newcomer.id as MemberId, founder: room.founder });
   }
 
   #onHere(member: PresentMember, page: number): void {

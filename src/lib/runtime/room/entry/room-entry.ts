@@ -5,7 +5,6 @@ import { admissionOf, isInHall, type SignedPolicy } from '#signaling/rules/signe
 import {
   signalingErrors,
   signalingLimits,
-  type IceServers,
   type PresentMember,
   type MessageToTab,
 } from '#signaling/rules/messages.ts';
@@ -19,6 +18,7 @@ import { UptimeClock } from '#runtime/tab/uptime-clock.ts';
 import type { TabState } from '#runtime/tab/lifecycle.ts';
 import { LagMeter } from '#runtime/tab/lag-meter.ts';
 import { Bots } from '../seats/bots.ts';
+import type { DemoPrivacy } from './demo-privacy.ts';
 import { DoorController } from './door-controller.ts';
 import { LocalSignaling, type LocalSignalingEvent } from './local-signaling.ts';
 import { toRtcIceServer } from './signaling-events.ts';
@@ -36,7 +36,12 @@ import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionOptions } from '../session-options.ts';
 import type { GroupMembership, CoordinatorHandle } from '../split/handles.ts';
-import { SignalingClient, type SignalingState } from './signaling-client.ts';
+import {
+  noTabAdmits,
+  SignalingClient,
+  type SignalingEntryRequest,
+  type SignalingState,
+} from './signaling-client.ts';
 import { ProxyLog } from '../moderation/proxy-log.ts';
 import { RollCall } from '../roll-call/roll-call.ts';
 import type { JoinedRoom } from '../joined-room.ts';
@@ -63,11 +68,23 @@ const presentMemberOf = ({ id, name, signer }: Seat): PresentMember => ({
 /** How long the start of an epoch may keep a Wi-Fi busy, in ms. */
 const epochStartMs = 10_000;
 
+/** How long a new tab of a private demo waits for another tab to admit it, before it says so, in ms. */
+const welcomeMsMax = 5_000;
+
 /** Whether `newcomer` may join at once: the policy admits it as a member, and no present member has a similar name. */
 const mayEnter = ({ policy, members }: RoomSession, newcomer: PresentMember): boolean =>
   policy !== null &&
   isMemberBy(policy, newcomer.id as MemberId) &&
   !members.present().some(({ name }) => areNamesConfusable(name, newcomer.name));
+
+/** The first facilitator of a private demo puts `id`, a tab of its browser, on the allow list, unless it has locked the room. */
+async function admitOwnTab(
+  { session, door }: JoinedRoom<RoomSession>,
+  id: MemberId,
+): Promise<void> {
+  const isNew = admissionOf(session.policy, id) === 'locked' && session.door.entry !== 'locked';
+  if (isNew && firstFacilitatorOf(session) === session.id) await door.admit([id]);
+}
 
 export interface RoomEntryOptions extends Pick<
   SessionOptions,
@@ -79,6 +96,7 @@ export interface RoomEntryOptions extends Pick<
   /** The room's founder as its link names it; `null` if the code was typed. */
   readonly founder: MemberId | null;
   readonly rendezvous: Rendezvous;
+  readonly privacy: DemoPrivacy;
   readonly wantsSeat: boolean;
   /** The disk of an earlier seat was wiped: this is a new member with the old name. */
   readonly cameBackWiped: boolean;
@@ -111,8 +129,11 @@ export class RoomEntry {
   readonly #clock: WorkerClock;
   readonly #timeoutClock: UptimeClock;
   readonly #signaling: SignalingClient;
-  /** Signaling between the tabs of this browser; `null` with our own server, which introduces those tabs too. */
+  /** Signaling between the tabs of this browser. With our own server, only a private demo has it. */
   #local: LocalSignaling | null = null;
+  /** The request that waits: for the invitation of a private demo, or for another tab to admit this one. */
+  #heldRequest: SignalingEntryRequest | null = null;
+  readonly #stopFollowingPrivacy: () => void;
   readonly #connector: RoomConnector;
   readonly #meter: LagMeter;
   readonly #bots: Bots;
@@ -139,7 +160,7 @@ export class RoomEntry {
     this.#options = options;
     this.#emit = emit;
     this.#createCoordinator = createCoordinator;
-    const { platform, seat, rendezvous, activities } = options;
+    const { platform, seat, rendezvous, privacy, activities } = options;
     const clock = (this.#clock = new WorkerClock(platform));
     this.#meter = new LagMeter({ worker: clock, page: platform.clock }, (ms) => {
       this.#slept = { sleeps: this.#slept.sleeps + 1, sleptMs: ms };
@@ -159,7 +180,9 @@ export class RoomEntry {
       clock: timeoutClock,
       policy,
       random: platform.random,
+      privacy,
     });
+    this.#stopFollowingPrivacy = privacy.onChange(() => this.#sendHeldRequest());
     this.#signaling.on((event) => {
       this.#connector.onSignalingEvent(event);
       switch (event.type) {
@@ -194,23 +217,45 @@ export class RoomEntry {
     return { people: this.#present.size, isLinkBusy: isStarting, upcoming };
   }
 
+  /** The STUN and TURN servers that the signaling server has named, also while a private demo uses none. */
+  get namedIceServers(): readonly RTCIceServer[] {
+    return this.#signaling.namedIceServers;
+  }
+
   /** Enters the room. A seat that was in it before comes back, even if the server no longer knows the room. */
   async start(): Promise<void> {
-    const { seat, rendezvous, founder, cameBackWiped } = this.#options;
+    const { seat, rendezvous, privacy, founder, cameBackWiped } = this.#options;
     if (this.#hasLeft) return;
     if (this.#options.code === null && rendezvous.via === 'server')
       return this.#signaling.enter({ type: 'create' });
     const code = this.#options.code ?? roomCodeOf(seat.id);
     const known = await this.#known(code);
     if (this.#hasLeft) return;
-    if (rendezvous.via === 'peers') this.#startLocalSignaling(code, rendezvous.iceServers);
+    this.#startLocalSignaling(code);
     if (known) return this.#arrivals.run(() => this.#resume(code, known));
-    this.#signaling.enter({
+    this.#heldRequest = {
       type: 'join',
       code,
       ...(founder && { founder }),
       ...(cameBackWiped && { wiped: true }),
-    });
+    };
+    if (!privacy.isPrivate) return this.#sendHeldRequest();
+    this.#clock.setTimeout(() => this.#onNoWelcome(), welcomeMsMax);
+  }
+
+  /** Enters through the signaling server, unless that is a PeerServer and the room is a private demo. */
+  #sendHeldRequest(): void {
+    const { rendezvous, privacy } = this.#options;
+    const request = this.#heldRequest;
+    if (!request || (privacy.isPrivate && rendezvous.via === 'peers')) return;
+    this.#heldRequest = null;
+    this.#signaling.enter(request);
+  }
+
+  #onNoWelcome(): void {
+    if (this.#heldRequest?.type !== 'join') return;
+    if (this.#options.rendezvous.via === 'server') return this.#sendHeldRequest();
+    this.#emit({ type: 'signaling', state: { state: 'reconnecting', why: noTabAdmits } });
   }
 
   /**
@@ -227,27 +272,39 @@ export class RoomEntry {
   /** Starts the session without waiting for a server. */
   async #resume(code: string, { facilitator, wantsSeat }: KnownRoom): Promise<void> {
     await this.#startSession(code, facilitator, wantsSeat);
-    if (!this.#hasLeft) this.#signaling.enter({ type: 'resume', code, founder: facilitator });
+    if (this.#hasLeft) return;
+    this.#heldRequest = { type: 'resume', code, founder: facilitator };
+    this.#sendHeldRequest();
   }
 
-  #startLocalSignaling(code: string, iceServers: IceServers): void {
-    const { platform, seat } = this.#options;
+  /** The signaling that links this browser's tabs. It is `null` with our own server, which can also relay for them. */
+  get #near(): LocalSignaling | null {
+    return this.#options.rendezvous.via === 'peers' ? this.#local : null;
+  }
+
+  #startLocalSignaling(code: string): void {
+    const { platform, seat, rendezvous, privacy, group } = this.#options;
+    const isNeeded = rendezvous.via === 'peers' || (privacy.isPrivate && !group);
+    if (this.#local || !isNeeded) return;
+    const iceServers = rendezvous.via === 'peers' ? rendezvous.iceServers.map(toRtcIceServer) : [];
     this.#local = new LocalSignaling({
       platform,
       clock: this.#clock,
       code,
       member: presentMemberOf(seat),
       page: seat.pageIncarnation,
-      iceServers: iceServers.map(toRtcIceServer),
+      iceServers: () => (privacy.isPrivate ? [] : iceServers),
       emit: (event) => void this.#arrivals.run(() => this.#onLocalSignaling(code, event)),
     });
   }
 
   async #onLocalSignaling(code: string, event: LocalSignalingEvent): Promise<void> {
+    if (!this.#near) return event.type === 'welcome' ? this.#sendHeldRequest() : undefined;
     if (event.type !== 'welcome') return this.#onSignaling(event);
     const { founder, wantsSeat } = this.#options;
     if (this.#handle || event.founder !== (founder ?? event.founder)) return;
     // A tab of this browser has welcomed us, so stop waiting for the PeerServer's answer to our `join`.
+    this.#heldRequest = null;
     this.#signaling.close();
     await this.#resume(code, { facilitator: event.founder, wantsSeat });
   }
@@ -314,6 +371,8 @@ export class RoomEntry {
   /** Leaves the room, or gives up entering it. `bots`: what happens to the seats of this tab's bots. */
   leave(reason: CloseReason, bots: 'kept' | 'forgotten' = 'kept'): void {
     this.#hasLeft = true;
+    this.#heldRequest = null;
+    this.#stopFollowingPrivacy();
     this.#bots.leave(reason, bots);
     this.#handle?.session.leave(reason);
     this.#mesh?.leave(reason);
@@ -343,7 +402,7 @@ export class RoomEntry {
         if (!this.#handle) await this.#startSession(code, founder, this.#options.wantsSeat);
         if (event.delegation)
           void this.#handle?.session.configStore.acceptDelegation(event.delegation);
-        const members = [...event.members, ...(this.#local?.members ?? [])];
+        const members = [...event.members, ...(this.#near?.members ?? [])];
         // The members who left while this tab was disconnected from the server.
         const gone = [...this.#present].filter((id) => !members.some((one) => one.id === id));
         for (const id of gone) this.#handle?.session.noteMember(id, { present: false });
@@ -360,7 +419,7 @@ export class RoomEntry {
         this.#note(event.member);
         return this.#dial(event.member.id as MemberId);
       case 'departed':
-        if (!isMemberId(event.member) || this.#local?.has(event.member)) return;
+        if (!isMemberId(event.member) || this.#near?.has(event.member)) return;
         this.#present.delete(event.member);
         this.#mesh?.withdraw(event.member);
         return this.#handle?.session.noteMember(event.member, { present: false });
@@ -403,6 +462,7 @@ export class RoomEntry {
   }
 
   #onOrder({ policy, policyBefore, roomConfig, before }: RoomConfigUpdate): void {
+    if (!this.#options.group) this.#options.privacy.follow({ roomConfig, policy });
     if (roomConfig.split || before?.split) this.reviewLinks();
     // Dial the members that the previous policy did not admit. The server may announce them before the new one arrives.
     for (const id of this.#present) {
@@ -431,7 +491,7 @@ export class RoomEntry {
   /** Channels to the other people. */
   #source(): ChannelSource {
     const { platform, seat } = this.#options;
-    const local = this.#local;
+    const local = this.#near;
     const far = this.#connector.source(this.#signaling);
     if (!local) return far;
     const near = new SimplePeerSource(seat.id, local, this.#timeoutClock, platform.webRtc);
@@ -501,9 +561,30 @@ export class RoomEntry {
     for (const part of [proxyLog, hall, door, handle.rollCall, handle.coordinator])
       await part.begin();
     await session.begin();
+    await this.#finishEntry(handle);
+    if (!this.#hasLeft) await this.#bots.begin(member, handle);
+  }
+
+  /** Closes the door of a private demo, reports the entry, and begins to welcome this browser's other tabs. */
+  async #finishEntry(handle: JoinedRoom<RoomSession>): Promise<void> {
+    const { privacy, group } = this.#options;
+    const { session, door } = handle;
+    const { code, founder } = session;
+    const isPrivate = (): boolean => privacy.isPrivate && !group;
+    if (isPrivate() && session.id === founder) await door.makePrivate();
     if (this.#hasLeft) return;
+    // Our own server tells the founder the room's code only now.
+    this.#startLocalSignaling(code);
     this.#emit({ type: 'inside', handle });
-    this.#local?.enter({ founder, admits: (newcomer) => mayEnter(session, newcomer) });
-    await this.#bots.begin(member, handle);
+    this.#local?.enter({
+      founder,
+      admits: async (newcomer) => {
+        const id = newcomer.id as MemberId;
+        if (isPrivate()) await admitOwnTab(handle, id);
+        // Our own server checks the name itself, and tells the newcomer if it is taken.
+        if (!this.#near) return admissionOf(session.policy, id) === 'admitted';
+        return mayEnter(session, newcomer);
+      },
+    });
   }
 }

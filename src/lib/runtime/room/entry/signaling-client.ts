@@ -22,6 +22,7 @@ import type { Bytes } from '#runtime/mesh/framing.ts';
 import type { FrameRelay, MeshSignaling } from '#runtime/mesh/signaling.ts';
 import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { buildVersion } from '#runtime/version/version.ts';
+import type { DemoPrivacy } from './demo-privacy.ts';
 import type { SignalingConnection, OpenSignalingConnection } from './signaling-connection.ts';
 import {
   parseServerMessage,
@@ -42,6 +43,8 @@ export interface SignalingClientOptions {
   readonly policy: () => SignedPolicy | null;
   /** Returns a number in [0, 1) for jitter, so that a room's tabs do not all reconnect at once. */
   readonly random: () => number;
+  /** Absent for a guest of the hall, who makes no links. */
+  readonly privacy?: Pick<DemoPrivacy, 'isPrivate'>;
 }
 
 const firstPauseMs = 500;
@@ -69,6 +72,7 @@ const transientErrorsForMembers: readonly SignalingError[] = [
 ];
 /** Shown to a member in place of the server's own reason, which may be false. */
 const notLetIn = 'The server does not let this tab in.';
+export const noTabAdmits = 'No other tab of this demo lets this one in.';
 /**
  * How many times to retry `name-taken` after a disk wipe. The new join can reach the server before the old connection
  * has released the name.
@@ -119,8 +123,13 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
     return this.#inside;
   }
 
-  get iceServers(): readonly RTCIceServer[] {
+  /** The STUN and TURN servers that the signaling server has named. */
+  get namedIceServers(): readonly RTCIceServer[] {
     return [...this.#iceServers, ...this.#turnServers];
+  }
+
+  get iceServers(): readonly RTCIceServer[] {
+    return this.options.privacy?.isPrivate ? [] : this.namedIceServers;
   }
 
   /** Opens, joins or resumes a room. The answer is a `joined` or `inHall` event, or a state that says why not. */
@@ -359,6 +368,9 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
     if (transientErrors.includes(error)) this.#retry(signalingErrors[error]);
     else if (this.#entry?.type === 'resume' && transientErrorsForMembers.includes(error)) {
       this.#retry(notLetIn);
+    } else if (error === 'room-locked' && this.options.privacy?.isPrivate) {
+      // Another tab of the demo admits this one, and its policy may not have reached the server yet.
+      this.#retry(noTabAdmits);
     } else if (error === 'name-taken' && this.#waitsForOldName) this.#retry(oldNameHeld);
     else this.#refuse(error);
   }

@@ -5,6 +5,7 @@
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import PrivateDemoNote from '#ui/panels/facilitator/PrivateDemoNote.svelte';
   import EmptyStoreWarning from './EmptyStoreWarning.svelte';
   import { maskText } from './people-view.ts';
   import WaitingGuests from './WaitingGuests.svelte';
@@ -57,6 +58,7 @@
 
 <section class="stack" aria-labelledby="people-door">
   <h3 id="people-door">Who can enter</h3>
+  <PrivateDemoNote />
   <SegmentedControl
     label="Who can enter"
     options={entries.map(({ title }) => title)}

@@ -6,6 +6,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import QrCode from '#ui/base/kit/graphics/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import PrivateDemoNote from '#ui/panels/facilitator/PrivateDemoNote.svelte';
   import PairingConfirmation from './PairingConfirmation.svelte';
 
   /** The founder's controls for pairing a second device. They show a pairing code, and then a number to compare. */
@@ -32,6 +33,7 @@
 
 {#if pairing.step === 'offering'}
   <div class="step stack" role="group" aria-label="Second device" tabindex="-1" {@attach reached}>
+    <PrivateDemoNote />
     <p>Scan this with <strong>your own</strong> second device.</p>
     <div class="qr">
       <QrCode text={pairingUrl(inviteUrl, pairing.code)} label="QR code for your second device" />

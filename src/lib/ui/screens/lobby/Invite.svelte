@@ -5,6 +5,8 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import QrCode from '#ui/base/kit/graphics/QrCode.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import { getPrivateDemo } from '#ui/panels/facilitator/private-demo-context.ts';
+  import PrivateDemoNote from '#ui/panels/facilitator/PrivateDemoNote.svelte';
   import AddressPicker from './AddressPicker.svelte';
   import JoinAddress from './JoinAddress.svelte';
   import RoomCode from './RoomCode.svelte';
@@ -21,6 +23,7 @@
   const { code, url, tabUrl = url, fillsCard = false }: Props = $props();
   const siteAddress = getSiteAddress();
   const site = $derived(siteAddress());
+  const privateDemo = getPrivateDemo();
   let full = $state(false);
 
   const modal: Attachment<HTMLDialogElement> = (dialog) => {
@@ -30,21 +33,25 @@
 </script>
 
 <div class="invite" class:card={fillsCard}>
-  <p class="code"><RoomCode {code} /></p>
-  <div class="frame">
-    <button
-      class="qr"
-      type="button"
-      aria-label="Show the QR code on the whole screen"
-      onclick={() => (full = true)}
-    >
-      <QrCode text={url} label="QR code of {url}" />
-    </button>
-  </div>
-  <p class="typed"><span class="soft">or type</span> <JoinAddress {url} /></p>
-  {#if site?.warning}<p class="warning small tone-unknown"><Text value={site.warning} /></p>{/if}
-  <div class="link"><CopyField text={url} label="Invite link" /></div>
-  {#if site && site.choices.length > 1}<div class="address"><AddressPicker {site} /></div>{/if}
+  {#if privateDemo()}
+    <PrivateDemoNote />
+  {:else}
+    <p class="code"><RoomCode {code} /></p>
+    <div class="frame">
+      <button
+        class="qr"
+        type="button"
+        aria-label="Show the QR code on the whole screen"
+        onclick={() => (full = true)}
+      >
+        <QrCode text={url} label="QR code of {url}" />
+      </button>
+    </div>
+    <p class="typed"><span class="soft">or type</span> <JoinAddress {url} /></p>
+    {#if site?.warning}<p class="warning small tone-unknown"><Text value={site.warning} /></p>{/if}
+    <div class="link"><CopyField text={url} label="Invite link" /></div>
+    {#if site && site.choices.length > 1}<div class="address"><AddressPicker {site} /></div>{/if}
+  {/if}
   <a class="tab button quiet" href={tabUrl} target="_blank" rel="noopener">
     <Icon name="open" />Open a replica in a new tab
   </a>

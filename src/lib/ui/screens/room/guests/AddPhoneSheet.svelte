@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import AddressChangeNote from '#ui/base/addresses/AddressChangeNote.svelte';
   import { getSiteAddress } from '#ui/base/addresses/site-address-context.ts';
   import CopyField from '#ui/base/kit/controls/CopyField.svelte';
@@ -7,16 +7,18 @@
   import QrCode from '#ui/base/kit/graphics/QrCode.svelte';
   import Note from '#ui/base/kit/Note.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
+  import { getPrivateDemo } from '#ui/panels/facilitator/private-demo-context.ts';
+  import PrivateDemoNote from '#ui/panels/facilitator/PrivateDemoNote.svelte';
   import AddressPicker from '#ui/screens/lobby/AddressPicker.svelte';
   import JoinHelp from '#ui/screens/lobby/JoinHelp.svelte';
   import type { RoomActions, RoomView } from '../room-view.ts';
   import GuestNote from './GuestNote.svelte';
   import { invitationProblemOf } from './guest-view.ts';
 
-  /** The invitation of a demo. Once it has been open, whoever joins gets a seat. */
+  /** The invitation of a demo. Once its code has shown, whoever joins gets a seat. */
   interface Props {
     readonly view: Pick<RoomView, 'header' | 'guests'>;
-    readonly actions: Pick<RoomActions, 'seatNewcomers' | 'seatGuest'>;
+    readonly actions: Pick<RoomActions, 'seatGuest'>;
     readonly onClose: () => void;
   }
   const { view, actions, onClose }: Props = $props();
@@ -27,7 +29,12 @@
   const problem = $derived(invitationProblemOf(header));
   const warning = $derived(problem || (site?.warning ?? ''));
 
-  onMount(() => void actions.seatNewcomers());
+  const privateDemo = getPrivateDemo();
+  // Without a third party there is nothing to ask: opening this sheet is the invitation.
+  const hasNoThirdParty = $derived(privateDemo()?.thirdParties?.length === 0);
+  $effect(() => {
+    if (hasNoThirdParty) untrack(() => privateDemo()?.invite?.());
+  });
 
   /** The time to read that a guest has a seat, in ms. Then the sheet closes, because it covers the ring. */
   const confirmMs = 2_500;
@@ -43,7 +50,7 @@
   });
 </script>
 
-<Sheet title="Add your phone" {onClose}>
+{#snippet invitation()}
   {#if warning !== ''}
     <Note text={warning} label="A problem" icon="warning" tone={problem ? 'fail' : 'unknown'} />
   {/if}
@@ -62,6 +69,10 @@
   {#if site && site.choices.length > 1}<AddressPicker {site} />{/if}
   <AddressChangeNote />
   {#if problem === ''}<JoinHelp {url} open={false} />{/if}
+{/snippet}
+
+<Sheet title="Add your phone" {onClose}>
+  {#if !privateDemo()}{@render invitation()}{:else if !hasNoThirdParty}<PrivateDemoNote />{/if}
 </Sheet>
 
 <style>

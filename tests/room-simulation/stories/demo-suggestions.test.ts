@@ -120,6 +120,38 @@ test('a lie without a result is watched for a while, and then stopped', () =>
     await expectOnScreens(room, [ana], labelOn, 'Write “soup”');
   }));
 
+test('a lie is not given up before it is told, also after an earlier one was', () =>
+  inDemo('raft', ['blocked', 'blocked'], async (room, ana) => {
+    await startLying(room, ana, { what: genericLie.delay });
+    await waitFor(room, screenWaitMsMax, () => viewOf(ana).forensics?.liar?.isTold);
+    present(ana.screen).facilitatorActions.keepWriting(false);
+    await room.pass(3_000);
+    performAction(ana, { type: 'behave', behaviours: [] });
+    await startLying(room, ana, { what: genericLie.falseReplies });
+    await room.pass(25_000);
+    expect(ana.view?.suggestion?.text).toMatch(/^The lie is not told yet\. It waits for /);
+    await followSuggestion(room, ana);
+    await waitFor(room, screenWaitMsMax, () => viewOf(ana).forensics?.liar?.isTold);
+    await room.pass(10_000);
+    expect(ana.view?.suggestion?.text).toBe('Watch what the lie does to the copies.');
+    await expectWithin(room, 15_000, () => labelOn(ana), 'Stop this lie');
+  }));
+
+test('a read is no write, and neither is a write without an answer', () =>
+  inDemo('raft', ['opens', 'blocked'], async (room, ben) => {
+    const isWritten = () => experimentsIn(viewOf(ben)).includes('write');
+    const newest = () => viewOf(ben).commands.at(-1)?.state;
+    performAction(ben, { type: 'send', command: { op: 'get', key: 'lunch', read: 'log' } });
+    await expectWithin(room, screenWaitMsMax, newest, 'done');
+    expect(isWritten()).toBe(false);
+    performAction(ben, { type: 'cutAll' });
+    performAction(ben, { type: 'send', command: putLunch('gnocchi') });
+    await expectWithin(room, screenWaitMsMax, newest, 'waiting');
+    expect(isWritten()).toBe(false);
+    performAction(ben, { type: 'healMine' });
+    await expectWithin(room, screenWaitMsMax, isWritten, true);
+  }));
+
 test('no fault is suggested while a tab is closed', () =>
   inDemo('raft', ['opens', 'opens'], async (room, visitor) => {
     present(room.people[1]).tab.close();

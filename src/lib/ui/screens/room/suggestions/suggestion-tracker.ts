@@ -6,6 +6,8 @@ import {
   type DemoView,
   demoExperiments,
   experimentsIn,
+  liarsInReach,
+  liarViewOf,
   type Suggestion,
   suggestionOf,
 } from './suggestion.ts';
@@ -32,7 +34,7 @@ export interface SuggestionView extends Suggestion {
 
 export class SuggestionTracker {
   readonly #session: ScreenSession;
-  /** The epoch with its liars in reach, and since when this screen has shown them, in ms. */
+  /** The epoch with the state of its liars in reach, and since when this screen has shown that, in ms. */
   #liars = { key: '', since: 0 };
 
   constructor(session: ScreenSession) {
@@ -58,11 +60,13 @@ export class SuggestionTracker {
     this.#save({ ...this.#load(), isClosed });
   }
 
-  #awaitsLie({ header, seats }: DemoView, now: number): boolean {
+  #awaitsLie(view: DemoView, now: number): boolean {
+    const { header, seats } = view;
     // A guest could declare one lie after the other.
-    const liars = seats
-      .filter((seat) => seat.isInReach && seat.liar === 'declared')
-      .map(({ id }) => id);
+    const liars = liarsInReach(view).map((seat) => [
+      seat.id,
+      liarViewOf(view, seat)?.isTold ?? seat.hasLied,
+    ]);
     const key = [header.epoch, ...liars].join();
     if (key !== this.#liars.key) this.#liars = { key, since: now };
     const isComing = this.#session.run?.genesis.repeatsLie && !seats.some(({ hasLied }) => hasLied);

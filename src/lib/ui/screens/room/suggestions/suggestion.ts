@@ -6,6 +6,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { hasReplicaSettings, type FaultAction } from '#runtime/controls/actions.ts';
 import { offeredWords, putLunch } from '#runtime/controls/sample-commands.ts';
+import type { LiarView } from '#ui/cluster/lies/forensics.ts';
 import { leadershipOf } from '#ui/cluster/headline/claims.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import { lastWriteOf } from '#ui/cluster/model/faces.ts';
@@ -27,7 +28,7 @@ export type Experiment = (typeof demoExperiments)[number];
 
 export type DemoView = Pick<
   RoomView,
-  'header' | 'seats' | 'commands' | 'convictions' | 'slowWrite' | 'guests'
+  'header' | 'seats' | 'commands' | 'convictions' | 'slowWrite' | 'guests' | 'forensics' | 'docked'
 >;
 
 /** What the button of a suggestion can do. */
@@ -50,7 +51,7 @@ export interface Suggestion {
 
 export interface DemoProgress {
   readonly tried: readonly Experiment[];
-  /** Whether a lie is new or about to be repeated, so that its result may still come. */
+  /** Whether a lie is new, just told, or about to be repeated, so that its result may still come. */
   readonly awaitsLie: boolean;
 }
 
@@ -60,7 +61,7 @@ export function experimentsIn(view: DemoView): readonly Experiment[] {
   const hasStableLeader = leadershipOf(protocolNamed(header.protocol)) === 'stable';
   const crashed = seats.filter(({ condition, isInReach }) => isInReach && condition === 'crashed');
   const isShown: Record<Experiment, boolean> = {
-    write: commands.length > 0,
+    write: commands.some(({ state, served }) => state === 'done' && served === ''),
     crash: crashed.some(({ summary }) => summary?.role === 'leader' || !hasStableLeader),
     partition: header.partition !== null,
     fork: lieResultIn(view) === 'fork',
@@ -97,7 +98,18 @@ function lieResultIn(view: DemoView): 'fork' | 'conviction' | null {
   // Too many liars can be convicted and still do harm.
   if (view.convictions.length > 0) return harmIn(view) ? null : 'conviction';
   if (protocolNamed(view.header.protocol).signed) return null;
+  // A disk that has lost writes breaks Raft without any lie.
+  if (view.seats.some(({ hasLostWrites }) => hasLostWrites)) return null;
   return harmIn(view) && view.seats.some(({ hasLied }) => hasLied) ? 'fork' : null;
+}
+
+export const liarsInReach = ({ seats }: DemoView): readonly SeatView[] =>
+  seats.filter(({ liar, isInReach }) => isInReach && liar === 'declared');
+
+/** What `seat` knows of its newest lie. This screen knows that only of its own replica, and of the one in the dock. */
+export function liarViewOf({ docked, forensics }: DemoView, seat: SeatView): LiarView | null {
+  if (docked?.seat.id === seat.id) return docked.view.forensics?.liar ?? null;
+  return seat.mine ? (forensics?.liar ?? null) : null;
 }
 
 const leadersIn = ({ seats }: DemoView): readonly SeatView[] =>
@@ -120,15 +132,19 @@ const actOn =
 
 // The experiments
 
-function write({ seats }: DemoView): Suggestion {
+function write(view: DemoView): Suggestion {
+  if (view.commands.at(-1)?.state === 'waiting') return watchWrite;
+  return { text: 'Each circle holds a copy of one word. Change it.', button: writeButton(view) };
+}
+
+const watchWrite: Suggestion = { text: 'Watch the word reach every copy.' };
+
+function writeButton({ seats }: DemoView): NonNullable<Suggestion['button']> {
   const present = seats.map((seat) => lastWriteOf(seat)?.word);
   const word = offeredWords.find((one) => !present.includes(one)) ?? offeredWords[0];
   return {
-    text: 'Each circle holds a copy of one word. Change it.',
-    button: {
-      label: `Write “${word}”`,
-      press: (on) => on.perform({ type: 'send', command: putLunch(word) }),
-    },
+    label: `Write “${word}”`,
+    press: (on) => on.perform({ type: 'send', command: putLunch(word) }),
   };
 }
 
@@ -184,9 +200,10 @@ function addPhone(view: DemoView): Suggestion {
 function afterLie(view: DemoView, { awaitsLie }: DemoProgress): Suggestion | null {
   const result = lieResultIn(view);
   if (result === null) {
+    const liars = liarsInReach(view);
+    const liar = liars.find((seat) => liarViewOf(view, seat)?.isTold === false) ?? liars[0];
     if (awaitsLie) return repair(view) ?? { text: 'Watch what the lie does to the copies.' };
-    const liar = view.seats.find((seat) => seat.liar === 'declared' && seat.isInReach);
-    return liar ? (repair(view) ?? stopLie(liar)) : null;
+    return liar ? (repair(view) ?? withoutResult(view, liar)) : null;
   }
   const [text, protocol] =
     result === 'fork'
@@ -196,10 +213,24 @@ function afterLie(view: DemoView, { awaitsLie }: DemoProgress): Suggestion | nul
   return { text, button: { label, press: (on) => on.repeatLieUnder(protocol) }, repeatsLie: true };
 }
 
-const stopLie = (liar: SeatView): Suggestion => ({
-  text: 'The copies still agree. Stop, and try another lie.',
-  button: { label: 'Stop this lie', press: actOn(liar, { type: 'behave', behaviours: [] }) },
-});
+/** Gives up on a lie only once it has been told. */
+function withoutResult(view: DemoView, seat: SeatView): Suggestion {
+  const liar = liarViewOf(view, seat);
+  if (!liar) {
+    return {
+      text: `Has ${seat.name} told the lie yet?`,
+      button: { label: `Control ${seat.name}`, press: (on) => on.giveDock(seat.id) },
+    };
+  }
+  if (!liar.isTold) {
+    const text = `The lie is not told yet.${liar.waitsFor ? ` It waits for ${liar.waitsFor}.` : ''}`;
+    return liar.press ? { text, button: writeButton(view) } : { text };
+  }
+  return {
+    text: 'The copies still agree. Stop, and try another lie.',
+    button: { label: 'Stop this lie', press: actOn(seat, { type: 'behave', behaviours: [] }) },
+  };
+}
 
 function repair(view: DemoView): Suggestion | null {
   if (!harmIn(view)) return endFault(view);
@@ -236,7 +267,7 @@ const bringBack = (seat: SeatView, verb: string, action: FaultAction): Suggestio
  * could stay down for ever.
  */
 function watching({ slowWrite, seats, guests }: DemoView): Suggestion | null {
-  if (slowWrite) return { text: 'Watch the word reach every copy.' };
+  if (slowWrite) return watchWrite;
   const missing = seats.find(
     (seat) => !isSeatAlive(seat) && !guests.some(({ id }) => id === seat.id),
   );

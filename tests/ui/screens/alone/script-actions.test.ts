@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import { noLinkFault, type LinkFault } from '#runtime/controls/link-fault.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
+import { writeLineOf } from '#ui/panels/controls/commands/write-line.ts';
+import { simulatedControlsView } from '#ui/screens/alone/controls-view.ts';
 import { scriptActionsOf } from '#ui/screens/alone/script-actions.ts';
 import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { applyActions, playTimeline } from './timeline-helpers.ts';
@@ -66,6 +68,18 @@ test('cutting all links keeps their delay and loss, as in a room', async () => {
     { ...noLinkFault(replicaIdOfNumber(1)), cut: 'both' },
     { ...fault, cut: 'both' },
   ]);
+});
+
+test('the dock calls only its own client’s command “Your”', async () => {
+  const timeline = await playTimeline(clusterSetup('raft', { nodes: 3 }).scenario.script);
+  const { genesis, observer, simulation, last, run } = timeline;
+  const people = { nameOf: observer.name, isSelf: () => false };
+  const owners = [0, 1].map((machine) => {
+    const context = { genesis, name: observer.name, self: simulation.idOf(machine) };
+    const view = simulatedControlsView(last, context);
+    return writeLineOf(view, { run, people, findLostWrites: null }).before;
+  });
+  expect(owners).toEqual(['Your', 'Ana’s client:']);
 });
 
 const lie = (what: string) => ({ what, to: null, with: [], when: null });

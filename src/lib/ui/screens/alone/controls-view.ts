@@ -8,6 +8,7 @@ import { leaderActionsOf } from '#ui/panels/controls/leader-actions.ts';
 import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
 import type { LieDescription } from '#ui/cluster/lies/lie-text.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
+import { memberOfClient } from '#runtime/simulator/client-members.ts';
 import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
 import { machineViewsOf, type SimulationViewContext } from './simulated-picture.ts';
 
@@ -65,7 +66,7 @@ export function simulatedControlsView(
     seats,
     faults,
     forensics,
-    commands: frame.commands,
+    commands: commandsWithSenders(frame, context),
     commandBytesMax: Infinity,
     requestStatus: frame.requestStatus,
     replica: buttons,
@@ -76,6 +77,18 @@ export function simulatedControlsView(
       newcomers: seats.filter(({ id }) => !members.includes(id)),
     }),
   };
+}
+
+/** The commands of all clients. Those that the replica's own client did not send name their sender. */
+function commandsWithSenders(
+  { commands, senders, replicas }: TimelineFrame,
+  { self, name }: SimulationViewContext,
+): ControlsView['commands'] {
+  const own = replicas.findIndex(({ id }) => id === self);
+  return commands.map((command) => {
+    const client = senders.get(command.id) ?? own;
+    return client === own ? command : { ...command, sender: name(memberOfClient(client)) };
+  });
 }
 
 function headerOf(

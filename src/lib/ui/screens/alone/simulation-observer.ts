@@ -31,7 +31,7 @@ const judgedMax = 200;
 
 type FrameReport = Pick<
   TimelineFrame,
-  'cause' | 'commands' | 'writer' | 'waiting' | 'requestStatus'
+  'cause' | 'commands' | 'senders' | 'writer' | 'waiting' | 'requestStatus'
 >;
 
 export class SimulationObserver {
@@ -47,6 +47,8 @@ export class SimulationObserver {
   readonly #autoWrites = new CommandHistory();
   /** The commands that have no answer yet, keyed by their index in the clients' history. */
   readonly #open = new Map<number, Call>();
+  /** It only grows, so all frames can share it. */
+  readonly #senders = new Map<number, number>();
   #calls = 0;
   #evidenceSeen = 0;
   /** The frame that the model was last brought to. */
@@ -125,6 +127,7 @@ export class SimulationObserver {
     return {
       cause,
       commands: this.#commands.lines,
+      senders: this.#senders,
       writer: client === null ? null : { client, isOn, last },
       waiting: [...waiting].map((client) => simulation.clients.seatOf(client)),
       requestStatus: this.presenter.requestStatus.text,
@@ -207,9 +210,11 @@ export class SimulationObserver {
       const call = history[this.#calls] as Call;
       this.#open.set(this.#calls, call);
       const command = { ...call.command, read: call.served } as ClientCommand;
-      const commands =
-        clients.seatOf(call.client) === writer.client ? this.#autoWrites : this.#commands;
+      const sender = clients.seatOf(call.client);
+      const commands = sender === writer.client ? this.#autoWrites : this.#commands;
       commands.sent(this.#calls, command, this.eventLog.now());
+      const line = commands === this.#commands && commands.lines.at(-1);
+      if (line) this.#senders.set(line.id, sender);
     }
     const before = this.#open.size;
     for (const [id, { result, answeredAt, calledAt, index, ...call }] of this.#open) {

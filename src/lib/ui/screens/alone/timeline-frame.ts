@@ -68,6 +68,8 @@ export interface TimelineFrame {
   readonly isFlowing: boolean;
   /** The commands of all clients except the automatic `writer`. */
   readonly commands: readonly CommandHistoryEntry[];
+  /** The client that sent each command, by the command's id. */
+  readonly senders: ReadonlyMap<number, number>;
   /** The client that keeps writing, and its last command; `null` in a run without one. */
   readonly writer: {
     readonly client: number;

@@ -28,6 +28,8 @@ export interface CommandHistoryEntry {
   readonly index: number | null;
   /** Set if an earlier cluster acknowledged it. That says nothing about the copies of the present one. */
   readonly isOfEarlierCluster?: true;
+  /** The name of its client, if that is not the person's own. Only a simulation shows such commands. */
+  readonly sender?: string;
 }
 
 /** The maximum number of commands in the history. */

@@ -58,12 +58,13 @@ export function writeLineOf(view: WriteView, context: WriteLineContext): DockLin
   const lost = before && lostSince(before, view, context);
   if (lost) return { main: lost.text, tone: 'fail' };
   const command = shorten(newest.text.replace(/^put /, ''), commandCharactersMax);
+  const whose = newest.sender ? `${newest.sender}:` : 'Your';
   const isEarly = newest.state === 'waiting' && before !== undefined;
   if (isEarly && isCommitted(newest, { ...view, before }, context.people)) {
     const after = 'It is not acknowledged yet.';
-    return { before: 'Your', command, main: 'is committed.', after, tone: 'ok' };
+    return { before: whose, command, main: 'is committed.', after, tone: 'ok' };
   }
-  return { before: 'Your', command, ...outcomeOf(newest, view) };
+  return { before: whose, command, ...outcomeOf(newest, view) };
 }
 
 /** The lunch that most replicas show as their last write; `null` if there is none. To write it again changes no face. */
@@ -74,14 +75,15 @@ export function presentLunchOf(seats: readonly SeatView[]): string | null {
   return words.find(isOnMost) ?? null;
 }
 
-function outcomeOf({ state, outcome }: CommandHistoryEntry, view: WriteView): DockLine {
+function outcomeOf({ state, outcome, sender }: CommandHistoryEntry, view: WriteView): DockLine {
   if (state === 'refused') {
     // `outcome` starts with the kind of error, as in `refused: the cluster was changed`, so it can follow "is".
     return { main: `is ${outcome}.`, tone: 'fail' };
   }
   if (state === 'unknown') return { main: 'got no answer.', after: mayCount, tone: 'unknown' };
   if (state === 'waiting') {
-    const why = whyWaiting(view);
+    // The reasons describe the person's own side of the network.
+    const why = sender ? '' : whyWaiting(view);
     return { main: why === '' ? 'waits.' : 'waits:', after: why, tone: 'unknown' };
   }
   if (outcome !== '') {

@@ -35,7 +35,7 @@ export const upgradeNotes = {
   },
   oldPartInRoom: {
     title: outdated,
-    text: 'This tab can no longer load all parts of its old version. The facilitator must reload first, then everybody else. If the new version cannot open the seats, you need a new room.',
+    text: 'This tab can no longer load all parts of its old version. The facilitator must reload first, then everybody else.',
     offersReload: true,
   },
   oldGuest: {
@@ -45,7 +45,7 @@ export const upgradeNotes = {
   },
   oldFacilitator: {
     title: outdated,
-    text: 'Your room goes on, but newcomers and tabs that reload cannot enter until you reload. The others are then asked to reload too. If the new version cannot open the seats, you need a new room.',
+    text: 'Your room goes on, but newcomers and tabs that reload cannot enter until you reload. The others are then asked to reload too.',
     offersReload: true,
   },
   newGuest: {

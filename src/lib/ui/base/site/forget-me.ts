@@ -6,8 +6,8 @@ import { browserPagePlatform } from '#runtime/platform/browser.ts';
 
 /** A static host may serve other pages from the same origin. Their storage items are not ours to delete. */
 const ourPrefix = 'synod';
-/** The prefix of the editor's drafts. They go to the tab's storage when the browser's storage is full. */
-const codePrefix = 'synod-code:';
+/** The person's work in the tab's storage: simulated runs, and the editor's drafts if the browser's storage is full. */
+const tabWorkPattern = /^synod-(runs$|code:)/;
 
 /**
  * Deletes the user's data from this browser: seats with their keys and logs, and stored items such as name and
@@ -21,7 +21,7 @@ export async function forgetMe(): Promise<string> {
     if (key.startsWith(ourPrefix) && !left.some((id) => note.includes(id)))
       browserStorage.drop(key);
   }
-  for (const key of tabStorage.keys()) if (key.startsWith(codePrefix)) tabStorage.drop(key);
+  for (const key of tabStorage.keys()) if (tabWorkPattern.test(key)) tabStorage.drop(key);
   if (left.length === 0) await forgetOfflineCopy();
   return left.length === 0
     ? 'Your keys, logs, agendas, code and progress are deleted from this browser.'

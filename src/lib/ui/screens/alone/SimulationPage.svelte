@@ -1,6 +1,9 @@
 <script lang="ts">
   import { replaceState } from '$app/navigation';
+  import { tabStorage } from '#runtime/platform/site-data.ts';
   import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
+  import { keepRun, keptRunAt } from './kept-runs.ts';
+  import { tabOnlyVersion } from './scenarios.ts';
   import { SimulatedCluster, type SimulationSetup } from './simulated-cluster.svelte.ts';
   import { setLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
   import NoticePage from '#ui/base/site/NoticePage.svelte';
@@ -18,29 +21,60 @@
   let cluster = $state.raw<SimulatedCluster>();
   // A user's own lie can run only in a worker, so the lie editor opens as a separate page.
   setLieEditorOpener(() => (location.hash = `#/code/lie/${cluster?.timeline.genesis.protocol}`));
+  /** The address at which the run was opened, and that under which it is kept now. */
+  let firstAddress = '';
+  let address = '';
+
   $effect(() => {
     const opened = (cluster = new SimulatedCluster());
-    void opened.open(setup);
-    return () => opened.close();
+    firstAddress = address = location.hash;
+    const kept = keptRunAt(tabStorage, address);
+    // A kept run needs no setup, so it does not matter if the setup fails.
+    Promise.resolve(setup).catch(() => undefined);
+    void (kept ? opened.restore(kept) : opened.open(setup));
+    return () => {
+      keep(opened);
+      opened.close();
+    };
   });
 
-  // Once a person has changed the run, the browser's address becomes the link to that run, so that a reload does not
-  // lose it.
+  function keep(run: SimulatedCluster | undefined, next = address): void {
+    if (!run?.timeTravel || !run.isChanged) return;
+    if (!keepRun(tabStorage, run.snapshot(), next, address))
+      run.problem = 'This run is too large to survive a reload. Save it under “Share”.';
+    address = next;
+  }
+
+  // Once a person has changed the run, the browser's address becomes the link to the branch on the stage.
   $effect(() => {
-    if (!cluster?.branch || cluster.branch.script.world.past) return;
+    if (!cluster?.branch || !cluster.isChanged) return;
     const { branch, scenario, timeline } = cluster;
-    const isChanged =
-      branch.number > 1 || branch.script.steps.length > scenario.script.steps.length;
-    const link = isChanged && scriptLinkOf({ ...timeline.storedScript, title: scenario.title });
+    // The past of a saved run has other people's data, which does not belong in the browser's history.
+    const link =
+      !branch.script.world.past &&
+      scriptLinkOf({ ...timeline.storedScript, title: scenario.title });
     // Debounce the update, because browsers rate-limit `replaceState`.
-    const timer = setTimeout(() => link && replaceState(link, {}), 400);
+    const timer = setTimeout(() => {
+      keep(cluster, link || `#/run/${tabOnlyVersion}/${Date.now()}`);
+      replaceState(address, {});
+    }, 400);
     return () => clearTimeout(timer);
   });
+
+  function leave(): void {
+    // The player of a saved run comes back without a navigation.
+    if (cluster?.epochs[0]?.script.world.past) replaceState(firstAddress, {});
+    onClose();
+  }
 </script>
+
+<!-- A phone may discard a hidden tab without another event. -->
+<svelte:document onvisibilitychange={() => keep(cluster)} />
+<svelte:window onpagehide={() => keep(cluster)} />
 
 {#if cluster?.timeTravel}
   <DocumentTitle title={cluster.scenario.title} />
-  <SimulationScreen {cluster} {onClose} />
+  <SimulationScreen {cluster} onClose={leave} />
 {:else if cluster?.problem}
   <NoticePage kind="noRun" detail={cluster.problem} onChoose={onClose} />
 {:else}

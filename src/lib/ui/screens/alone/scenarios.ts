@@ -78,11 +78,16 @@ export async function loadScenario(protocol: string, name: string): Promise<Simu
   return { scenario, at: 'start' };
 }
 
+/** Stands for the version in the address of a run that no link can hold. `kept-runs.ts` has that run. */
+export const tabOnlyVersion = 'tab';
+
 /**
  * Builds a setup from the untrusted script in a shared link.
  * @throws an error that says why the link cannot be played
  */
 export async function setupFromLink(version: string, code: string): Promise<SimulationSetup> {
+  if (version === tabOnlyVersion)
+    throw new Error('This address works only in the tab that played the run.');
   const { script, endDigest, view } = parseScriptLink(version, code);
   const { scenarios } = await protocolOfScript(script).harness();
   // Find the scenario that this run started from, to restore its versions and tasks, but not its captioned stops.

@@ -22,7 +22,7 @@ import { otherEndWarning } from '#runtime/simulator/scripts/end-digest.ts';
 import type { ScriptView } from '#runtime/simulator/scripts/script-check.ts';
 import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 import { type DrawnLie, drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
-import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
+import { type PlaybackRate, TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import type { PastStagePicture, StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { withoutAbsentReceivers } from '#ui/cluster/lies/told-lies.ts';
 import { partitionActions, scriptActionsOf } from './script-actions.ts';
@@ -57,8 +57,27 @@ export interface SimulationSetup {
   readonly check?: (supervision: SuperviseOptions<number>) => Promise<void>;
 }
 
+/** All that a person has done to a cluster, and where they are in it. */
+export interface ClusterSnapshot {
+  readonly epochs: readonly Scenario[];
+  readonly branches: readonly SimulationBranch[];
+  /** The number of the branch on the stage, and the digest of its end. */
+  readonly shown: number;
+  readonly endDigest: string | undefined;
+  readonly position: number;
+  readonly rate: PlaybackRate;
+  readonly machine: number;
+  readonly isSubjective: boolean;
+  readonly isByHand: boolean;
+  readonly partitions: readonly PartitionSides[];
+  readonly carriedStore: StoreView | null;
+}
+
 /** The total time is extrapolated only after this many events, because the first ones run before the JIT has warmed up. */
 const sampleEvents = 2_000;
+
+const endsOtherwise = ({ endDigest }: SimulationTimeline, expected: string | undefined): boolean =>
+  Boolean(expected && endDigest && expected !== endDigest);
 
 export class SimulatedCluster {
   /** The scenario of each epoch. */
@@ -95,6 +114,18 @@ export class SimulatedCluster {
   readonly version = $derived(
     this.scenario.versions.find(({ bug }) => bug === this.branch.script.bug) as ScenarioVersion,
   );
+  /** Whether the person has done anything that opening the first setup again would not bring back. */
+  readonly isChanged = $derived.by(() => {
+    const { script, versions } = this.scenario;
+    const endings = versions[0]?.stops.flatMap(({ steps }) => (steps ? [steps] : [])) ?? [];
+    const prepared = [script.steps, ...endings];
+    return this.branches.some(
+      (one, i) =>
+        one.epoch > 0 ||
+        one.script.bug !== script.bug ||
+        one.script.steps.length !== prepared[i]?.length,
+    );
+  });
   /** The scenario's stops that lie on the current branch. */
   readonly stops = $derived(this.version.stops.filter((stop) => this.#passes(this.branch, stop)));
   /** The index of the timeline frame that the stage shows. */
@@ -174,9 +205,49 @@ export class SimulatedCluster {
       this.timeTravel.closeBar();
       this.timeTravel.rate = script.world.pace ? 1 : 0.1;
       this.isByHand = this.frame.isFrozen && !scenario.showsPicture;
-      const endsOtherwise = endDigest && timeline.endDigest && endDigest !== timeline.endDigest;
-      this.problem = endsOtherwise ? otherEndWarning : warning;
+      this.problem = endsOtherwise(timeline, endDigest) ? otherEndWarning : warning;
       if (at === 'running') this.timeTravel.toggle();
+    });
+  }
+
+  snapshot(): ClusterSnapshot {
+    const { branch, timeline, timeTravel } = this;
+    const { endDigest, ...script } = timeline.storedScript;
+    return {
+      epochs: this.epochs,
+      branches: this.branches.map((one) =>
+        one.number === branch.number ? { ...one, script } : one,
+      ),
+      shown: branch.number,
+      endDigest,
+      position: timeTravel.position,
+      rate: timeTravel.rate,
+      machine: this.machine,
+      isSubjective: this.isSubjective,
+      isByHand: this.isByHand,
+      partitions: this.#partitions,
+      carriedStore: this.carriedStore,
+    };
+  }
+
+  /** Like {@link open}, but goes on from a {@link snapshot}, paused. */
+  restore(loading: Promise<ClusterSnapshot>): Promise<void> {
+    return this.#change(async () => {
+      const snapshot = await loading;
+      const branch = snapshot.branches[snapshot.shown - 1] as SimulationBranch;
+      const timeline = await this.#simulate(branch.script);
+      this.epochs = snapshot.epochs;
+      this.branches = snapshot.branches;
+      this.machine = snapshot.machine;
+      this.isSubjective = snapshot.isSubjective;
+      this.isByHand = snapshot.isByHand;
+      this.#partitions = snapshot.partitions;
+      this.carriedStore = snapshot.carriedStore;
+      this.#show(branch, timeline);
+      this.timeTravel.show(snapshot.position);
+      this.timeTravel.closeBar();
+      this.timeTravel.rate = snapshot.rate;
+      if (endsOtherwise(timeline, snapshot.endDigest)) this.problem = otherEndWarning;
     });
   }
 

@@ -1,0 +1,143 @@
+/**
+ * Keeps the runs that a person has changed in this tab, with all their branches. The address holds only one branch, so a
+ * run is stored under its address. It is then found after a reload, and after *Back* or *Forward*.
+ */
+import * as v from 'valibot';
+import { protocolNames } from '#protocols/registry.ts';
+import type { Scenario } from '#protocols/shared/checking/scenario.ts';
+import { scriptSchema } from '#protocols/shared/checking/schedule.ts';
+import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
+import type { KeyValueStorage } from '#runtime/platform/platform.ts';
+import { playbackRates } from '#ui/cluster/time/time-travel.svelte.ts';
+import { scenarioOf } from './scenarios.ts';
+import { protocolOfScript } from './script-text.ts';
+import type { ClusterSnapshot } from './simulated-cluster.svelte.ts';
+
+const storageKey = 'synod-runs';
+/** The tab keeps this many runs, the newest last. A browser's history has about as many entries. */
+const runsMax = 50;
+/** For all runs together. Safari gives a tab 2.5 million characters, and a seat's values need room too. */
+export const keptCharactersMax = 2_000_000;
+
+const indexSchema = v.pipe(v.number(), v.integer(), v.minValue(0));
+const sideSchema = v.array(replicaIdSchema);
+const { bug, steps, until } = scriptSchema.entries;
+
+/** A scenario has functions, so only what its name does not tell is stored. */
+const epochSchema = v.object({
+  name: v.string(),
+  title: v.string(),
+  intro: v.exactOptional(v.string()),
+  hasStops: v.boolean(),
+  script: v.object({ ...scriptSchema.entries, protocol: v.picklist(protocolNames) }),
+});
+
+const runSchema = v.pipe(
+  v.object({
+    epochs: v.array(epochSchema),
+    /** The steps of all branches. Branches have most steps in common, and name them by their index here. */
+    steps,
+    branches: v.array(v.object({ epoch: indexSchema, bug, steps: v.array(indexSchema), until })),
+    shown: indexSchema,
+    endDigest: v.optional(v.string()),
+    position: v.number(),
+    rate: v.picklist(playbackRates),
+    machine: indexSchema,
+    isSubjective: v.boolean(),
+    isByHand: v.boolean(),
+    partitions: v.array(v.strictTuple([sideSchema, sideSchema])),
+    carriedStore: v.nullable(
+      v.object({
+        entries: v.array(v.object({ key: v.string(), value: v.string() })),
+        total: indexSchema,
+        holder: v.string(),
+      }),
+    ),
+  }),
+  v.check(
+    (run) =>
+      run.branches[run.shown - 1] !== undefined &&
+      run.branches.every(
+        (one) => one.epoch < run.epochs.length && one.steps.every((i) => i < run.steps.length),
+      ),
+  ),
+);
+type KeptRun = v.InferOutput<typeof runSchema>;
+
+/** Each run is validated only when it is opened, so that a damaged one leaves the others alone. */
+const entrySchema = v.object({ address: v.string(), run: v.unknown() });
+const storedSchema = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(entrySchema)), []);
+
+/**
+ * Stores a run under `address`. The oldest runs make room for it.
+ * @param formerAddress the address under which this run was stored so far
+ * @returns `false` if the run alone is too large. Nothing is changed then.
+ */
+export function keepRun(
+  storage: KeyValueStorage,
+  snapshot: ClusterSnapshot,
+  address: string,
+  formerAddress = address,
+): boolean {
+  const others = v
+    .parse(storedSchema, storage.get(storageKey))
+    .filter((one) => one.address !== address && one.address !== formerAddress);
+  const texts = [...others, { address, run: keptRunOf(snapshot) }]
+    .slice(-runsMax)
+    .map((one) => JSON.stringify(one));
+  while (texts.reduce((sum, { length }) => sum + length + 1, 1) > keptCharactersMax) texts.shift();
+  if (texts.length > 0) storage.set(storageKey, `[${texts.join()}]`);
+  return texts.length > 0;
+}
+
+/** The run that is stored under `address`; `null` if there is none, or if it is damaged. */
+export function keptRunAt(
+  storage: KeyValueStorage,
+  address: string,
+): Promise<ClusterSnapshot> | null {
+  const entry = v
+    .parse(storedSchema, storage.get(storageKey))
+    .find((one) => one.address === address);
+  const run = v.safeParse(runSchema, entry?.run);
+  return run.success ? snapshotOf(run.output) : null;
+}
+
+function keptRunOf({ epochs, branches, ...rest }: ClusterSnapshot): unknown {
+  const steps = [...new Set(branches.flatMap(({ script }) => script.steps))];
+  const indices = new Map(steps.map((step, index) => [step, index]));
+  return {
+    ...rest,
+    epochs: epochs.map(({ name, title, intro, versions, script }) => {
+      const hasStops = versions.some(({ stops }) => stops.length > 0);
+      return { name, title, intro, hasStops, script };
+    }),
+    steps,
+    branches: branches.map(({ epoch, script }) => ({
+      epoch,
+      bug: script.bug,
+      steps: script.steps.map((step) => indices.get(step)),
+      until: script.until,
+    })),
+  };
+}
+
+async function snapshotOf({ steps, ...run }: KeptRun): Promise<ClusterSnapshot> {
+  const epochs = await Promise.all(run.epochs.map(scenarioOfEpoch));
+  const branches = run.branches.map(({ epoch, ...own }, index) => ({
+    number: index + 1,
+    epoch,
+    script: {
+      ...(epochs[epoch] as Scenario).script,
+      ...own,
+      steps: own.steps.flatMap((step) => steps[step] ?? []),
+    },
+  }));
+  return { ...run, endDigest: run.endDigest, epochs, branches };
+}
+
+async function scenarioOfEpoch({ hasStops, ...own }: KeptRun['epochs'][number]): Promise<Scenario> {
+  const { scenarios } = await protocolOfScript(own.script).harness();
+  const origin = scenarios.find(({ name }) => name === own.name) ?? scenarioOf(own.script);
+  const versions = origin.versions.map((one) => (hasStops ? one : { ...one, stops: [] }));
+  return { ...origin, ...own, versions };
+}

@@ -14,11 +14,6 @@
     readonly onPartition: (sides: PartitionSides | null) => void;
   }
   const { seats, quorum, partition, onPartition }: Props = $props();
-
-  function onclick({ detail: clicks }: MouseEvent) {
-    // Ignore the second click of a double click, which would undo the first.
-    if (clicks < 2) onPartition(partition ? null : suggestedPartition(seats, quorum));
-  }
 </script>
 
 {#if seats.length > 1}
@@ -26,7 +21,7 @@
     type="button"
     class={partition ? 'primary' : 'quiet'}
     title={partition ? 'Join the two sides again' : 'Cut the network in two'}
-    {onclick}
+    onclick={() => onPartition(partition ? null : suggestedPartition(seats, quorum))}
   >
     <Icon name={partition ? 'heal' : 'partition'} />
     <Text value={partition ? 'Heal' : 'Partition'} />

@@ -17,7 +17,6 @@
   const opens = $derived(button.press.type === 'open');
 </script>
 
-<!-- Ignore the second click of a double click, which would undo the first. -->
 <button
   type="button"
   data-control={control}
@@ -25,7 +24,7 @@
   class:opposite={isOpposite && !disabled}
   {disabled}
   aria-expanded={opens ? isOpen : undefined}
-  onclick={({ detail }) => detail < 2 && onPress()}
+  onclick={onPress}
 >
   <Icon name={icon} size={18} /><Text value={label} />
 </button>

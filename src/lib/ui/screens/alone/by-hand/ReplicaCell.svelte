@@ -47,11 +47,6 @@
   const toggle = $derived(toggles[condition]);
 
   const perform = (action: ReplicaAction) => act(...cluster.stepsFor(action, index));
-
-  function onToggle({ detail: clicks }: MouseEvent) {
-    // Ignore the second click of a double click, which would undo the first.
-    if (clicks !== 2) perform({ type: toggle.type });
-  }
 </script>
 
 <div class="replica small" class:gone={isReplicaDown(seat)}>
@@ -96,7 +91,11 @@
       <Text value="Write {value}" />
     </button>
   {/if}
-  <button type="button" disabled={condition === 'wiped'} onclick={onToggle}>
+  <button
+    type="button"
+    disabled={condition === 'wiped'}
+    onclick={() => perform({ type: toggle.type })}
+  >
     <Text value={toggle.label} />
   </button>
 </div>

@@ -13,11 +13,6 @@
   let line: HTMLElement;
   let button = $state<HTMLElement>();
 
-  function onclick({ detail: clicks }: MouseEvent) {
-    // The second click of a double click would already follow the next suggestion.
-    if (clicks < 2) suggestion.button?.press(actions);
-  }
-
   // While there is only something to watch, the line holds the focus, so that Tab leads to its next button.
   $effect.pre(() => {
     if (!suggestion.button && document.activeElement === button)
@@ -28,7 +23,13 @@
 <section bind:this={line} class="choices row wash-ok" aria-label="Try next" tabindex="-1">
   <p role="status"><Text value={suggestion.text} /></p>
   {#if suggestion.button}
-    <button bind:this={button} class="primary" type="button" {onclick}>
+    <button
+      bind:this={button}
+      class="primary"
+      type="button"
+      data-advances
+      onclick={() => suggestion.button?.press(actions)}
+    >
       <span class="ellipsis"><Text value={suggestion.button.label} /></span>
     </button>
   {/if}

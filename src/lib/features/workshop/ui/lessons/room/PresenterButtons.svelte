@@ -44,6 +44,7 @@
       class="primary next"
       type="button"
       title={isExplicit ? undefined : next}
+      data-advances
       aria-keyshortcuts="PageDown"
       aria-disabled={!choose && (!controls.isConnected || status.nextRefusal !== null)}
       onclick={choose ?? (() => controls.dispatch({ type: 'next' }))}

@@ -26,11 +26,11 @@
 
 <div>
   <button type="button" disabled={!onBack} onclick={onBack}>Back</button>
-  <!-- Ignore the second click of a double click, which would skip the step that the first has begun. -->
   <button
     type="button"
     class:primary={isDue}
-    onclick={({ detail }) => (detail < 2 || isLookingBack) && onNext()}
+    data-advances={!isLookingBack || undefined}
+    onclick={onNext}
   >
     <Text value={label} />
   </button>

@@ -50,7 +50,8 @@ test('each button becomes its opposite in its place', async ({ page }) => {
     ['Cut off', 'Reconnect'],
   ] as const) {
     const place = await controlButton(page, first).boundingBox();
-    await press(controlButton(page, first));
+    // The second click must not reach the opposite.
+    await controlButton(page, first).dblclick();
     await expect.poll(() => controlButton(page, opposite).boundingBox()).toEqual(place);
     await press(controlButton(page, opposite));
     await expect(controlButton(page, first)).toBeVisible();

@@ -152,10 +152,26 @@ test('ten events back and forward give the same state; a step in the past begins
   await expect(page).toHaveURL(second.link);
   await page.reload();
   expect((await stateOf(page)).digest).toBe(second.digest);
+  await press(buttonNamed(page, 'Branches'));
+  await press(branches.first());
+  await expect(standing(page, 'S2')).toContainText('leader');
+  await expect(page).not.toHaveURL(second.link);
+  await page.goto('/#/about');
+  await expect(page.getByRole('heading', { name: 'About Synod' })).toBeVisible();
+  await page.goBack();
+  await press(buttonNamed(page, 'Branches'));
+  await expect(branches).toHaveText([/S2’s timer expires.*you are here/s, /S3’s timer expires/]);
+  await press(branches.last());
+  await expect(standing(page, 'S3')).toContainText('leader');
 
   await page.keyboard.press('w');
   await press(buttonNamed(page, 'Fill the screen'));
   await press(page.getByRole('dialog').getByRole('button', { name: /S3 leads term 2/ }));
   await press(buttonNamed(page, 'State before and after'));
   await expect(page.getByRole('row', { name: /^Role/ })).toHaveText(/candidate\s*leader/);
+
+  await page.goto('/#/about');
+  await press(buttonNamed(page, 'Forget me'));
+  await press(buttonNamed(page, 'Delete all of it?'));
+  await expect.poll(() => page.evaluate(() => sessionStorage.getItem('synod-runs'))).toBeNull();
 });

@@ -10,6 +10,7 @@ import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { detailsPanel, openDetails } from '../helpers/details.ts';
+import { doubleTap } from '../helpers/double-tap.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { pressByKeyboard } from '../helpers/keyboard.ts';
 import { expectClusterHidden, expectLivePicture, jumpToResult } from '../helpers/lessons.ts';
@@ -82,6 +83,15 @@ test('alone, from the first page to the verdict, by keyboard', { tag: '@ci' }, a
   await pressByKeyboard(buttonNamed(page, 'Menu'));
   await page.getByRole('link', { name: 'Explore this run' }).press('Enter');
   await expectNodeStatus(page, 'Ana', /follower/);
+
+  await test.step('a double tap neither crashes replicas nor skips a question', async () => {
+    await page.goto(`/#/lessons/${whoTakesOverLesson.id}/3`);
+    await doubleTap(buttonNamed(page, 'Next step'));
+    await expect(buttonNamed(page, answerTextOf(whoTakesOverLesson, 3, 'right'))).toBeEnabled();
+    await page.goto(`/#/lessons/${twoAreLeftLesson.id}`);
+    await doubleTap(buttonNamed(page, right));
+    await expect(page.getByRole('button', { name: /: Crash$/ })).toBeVisible();
+  });
 });
 
 const right = answerTextOf(twoAreLeftLesson, 0, 'right');

@@ -10,6 +10,7 @@
   import { scenarioTaskAt } from './scenarios.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import { machineViewsOf } from './simulated-picture.ts';
+  import { markScenarioSolved } from './solved-scenarios.ts';
 
   /** The notices below a simulated cluster's headline: violations, a hint on what to do next, and a scenario's stops. */
   interface Props {
@@ -22,6 +23,8 @@
 
   const stop = $derived(stopOnStage(cluster));
   const task = $derived(scenarioTaskAt(scenario, timeTravel.run, frame.at));
+  // Only the last task has no condition: it says what was learned.
+  $effect(() => void (task && !task.isDone && markScenarioSolved(scenario)));
   // The violation, once the time bar has reached it. It is read again whenever the position changes.
   const violation = $derived(
     timeTravel.position >= (timeline.observer.violation?.at ?? Infinity)

@@ -24,6 +24,8 @@
   const homework = $derived(read());
 </script>
 
+<svelte:window onstorage={() => typeof homework !== 'string' && homework.noteSolvedScenarios()} />
+
 {#if typeof homework === 'string'}
   <Page title="This agenda cannot be opened" section="learn">
     <div class="stack">

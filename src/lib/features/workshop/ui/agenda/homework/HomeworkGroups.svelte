@@ -5,27 +5,33 @@
   import type { Homework } from './homework.svelte.ts';
   import HomeworkSlide from './HomeworkSlide.svelte';
 
-  /** Shows an agenda's group exercise as homework. The student has no group, and does it on the page *Try alone*. */
+  /**
+   * Shows an agenda's group exercise as homework. The student has no group, and does it on the page *Try alone*. Free
+   * play has no goal to check, so it is done once that page is opened.
+   */
   const { homework, item, next }: { homework: Homework; item: GroupsItem; next: string } = $props();
-
-  function onNext() {
-    homework.finishItem();
-    homework.go(1);
-  }
 </script>
 
 <HomeworkSlide
   {homework}
   title={itemTitleOf(item)}
   remark="written by the author of this link"
-  {next}
+  next={homework.isItemDone ? next : 'Skip'}
   onBack={() => homework.go(-1)}
-  {onNext}
+  onNext={() => homework.go(1)}
 >
   <div class="stack">
     <h2 dir="auto"><Text value={item.instruction.trim() || 'Now try it yourself'} /></h2>
     <p>
-      <a class="button" href="#/alone/{item.protocol}" target="_blank">Try alone, in a new tab</a>
+      <a
+        class="button"
+        href="#/alone/{item.protocol}"
+        target="_blank"
+        onclick={() => homework.finishItem()}
+        onauxclick={({ button }) => button === 1 && homework.finishItem()}
+      >
+        Try alone, in a new tab
+      </a>
     </p>
   </div>
   {#snippet caption()}

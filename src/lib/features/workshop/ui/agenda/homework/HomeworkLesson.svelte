@@ -51,7 +51,7 @@
       });
     }
     if (!record) return;
-    homework.finishItem();
+    homework.finishLesson(simulation.lesson);
     markLessonDone(simulation.lesson.id);
   }
   $effect(() => {

@@ -17,10 +17,11 @@
   const { title, tasks } = $derived(player.cluster.scenario);
   const last = $derived(tasks ? 0 : player.stops.length - 1);
   const step = $derived(Math.min(homework.progress.step, last));
+  const isUnsolved = $derived(tasks && !homework.isItemDone);
 
   function onNext() {
     if (step < last) return homework.change({ step: step + 1 });
-    homework.finishItem();
+    if (!tasks) homework.finishItem();
     homework.go(1);
   }
 </script>
@@ -29,16 +30,17 @@
   {homework}
   {title}
   remark="step {step + 1} of {last + 1}"
-  next={step < last ? 'Next step' : next}
+  next={step < last ? 'Next step' : isUnsolved ? 'Skip' : next}
   onBack={() => (step > 0 ? homework.change({ step: step - 1 }) : homework.go(-1))}
   {onNext}
 >
   <ScenarioBoard {player} stop={step} large={false} />
   {#snippet caption()}
     <p role="status">
-      {#if tasks}<Text
+      {#if isUnsolved}<Text
           value="You play this scenario by hand. Open it, do its tasks, and come back."
         />
+      {:else if tasks}<Text value="You have done all its tasks." />
       {:else}<Explained text={player.stops[step]?.text ?? ''} />{/if}
     </p>
     <a class="small" {href} target="_blank">Open it with all controls, in a new tab</a>

@@ -35,6 +35,7 @@
       chosen: answers[chosen] ?? '',
       outcome,
     });
+    homework.finishItem();
   }
 
   function onNext() {

@@ -6,7 +6,9 @@ import {
   withoutPrivateNotes,
   type Agenda,
 } from '#features/workshop/lessons/agenda/agenda.ts';
+import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { browserStorage } from '#runtime/platform/site-data.ts';
+import { isScenarioSolved } from '#ui/screens/alone/solved-scenarios.ts';
 
 const number = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
@@ -63,11 +65,16 @@ export class Homework {
       browserStorage.get(this.#storageKey),
     );
     if (stored.success) this.progress = stored.output;
+    this.noteSolvedScenarios();
   }
 
   get isBegun(): boolean {
     const { index, step, answers } = this.progress;
     return index > 0 || step > 0 || answers.length > 0;
+  }
+
+  get isItemDone(): boolean {
+    return this.progress.done.includes(this.progress.index);
   }
 
   /** Resets the progress in memory, after *Forget me* has deleted the stored copy. */
@@ -83,6 +90,7 @@ export class Homework {
   /** Forgets all answers. */
   restart(): void {
     this.change({ ...notBegun, isOpen: true });
+    this.noteSolvedScenarios();
   }
 
   /** Moves to the start of the next or the previous item. */
@@ -93,7 +101,21 @@ export class Homework {
   /** Marks the current item as done. */
   finishItem(): void {
     const { done, index } = this.progress;
-    if (!done.includes(index)) this.change({ done: [...done, index] });
+    if (!this.isItemDone) this.change({ done: [...done, index] });
+  }
+
+  /** Marks the current item, which is `lesson`, as done, unless the person has skipped one of its questions. */
+  finishLesson({ steps }: Lesson): void {
+    if (steps.every(({ ask }, step) => !ask || this.answerAt(step))) this.finishItem();
+  }
+
+  /** Marks the scenarios as done whose tasks the person has done. That happens in a tab of its own. */
+  noteSolvedScenarios(): void {
+    const { done } = this.progress;
+    const solved = this.agenda.items.flatMap((item, index) =>
+      item.type === 'scenario' && isScenarioSolved(item.protocol, item.name) ? index : [],
+    );
+    this.progress = { ...this.progress, done: [...new Set([...done, ...solved])] };
   }
 
   /** The saved answer to the question at `step` of the current item. */

@@ -6,6 +6,7 @@
     type LieWords,
   } from '#protocols/shared/checking/behaviour.ts';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
+  import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { paletteOf } from '#ui/cluster/model/value-labels.ts';
   import type { LiarView } from './forensics.ts';
@@ -26,8 +27,16 @@
   const both = [0, 1] as const;
 
   // The words and their receivers do not change by themselves while somebody reads them.
-  const typed = $state(untrack(() => lieWordsBesides(liar.presentWords)));
-  let victims = $state(untrack(() => lyingWith(liar, lie).at(-1)?.to ?? []));
+  const first = untrack(() => ({
+    typed: lieWordsBesides(liar.presentWords),
+    victims: lyingWith(liar, lie).at(-1)?.to ?? [],
+  }));
+  const draft = new SheetDraft(
+    'two-words',
+    () => first,
+    () => liar.others.map(({ place }) => place),
+  );
+  const { typed, victims } = $derived(draft.fields);
   let isTyping = $state(false);
   let form: HTMLElement;
 
@@ -40,7 +49,11 @@
 
   function tell(place: number, index: 0 | 1) {
     const others = victims.filter((one) => one !== place);
-    victims = index === 1 ? [...others, place].sort((a, b) => a - b) : others;
+    draft.change({ victims: index === 1 ? [...others, place].sort((a, b) => a - b) : others });
+  }
+
+  function type(index: 0 | 1, word: string) {
+    draft.change({ typed: index === 0 ? [word, typed[1]] : [typed[0], word] });
   }
 
   async function startTyping() {
@@ -52,7 +65,10 @@
 
   function onsubmit(event: SubmitEvent) {
     event.preventDefault();
-    if (problem === null) onBehave(lyingWith(liar, lie, { victims, accomplices: [], words }));
+    if (problem !== null) return;
+    const behaviours = lyingWith(liar, lie, { victims, accomplices: [], words });
+    draft.clear();
+    onBehave(behaviours);
   }
 </script>
 
@@ -62,7 +78,7 @@
       <span class="who">Your words</span>
       {#each both as index (index)}
         <input
-          bind:value={typed[index]}
+          bind:value={() => typed[index], (word) => type(index, word)}
           aria-label={index === 0 ? 'First word' : 'Second word'}
           maxlength={lieWordCharactersMax}
           autocomplete="off"

@@ -18,6 +18,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import RadioCards from '#ui/base/kit/controls/RadioCards.svelte';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
+  import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** *Change the cluster* plans the next epoch: its voters, protocol, timing profile and initial state. */
@@ -31,9 +32,8 @@
   const { header, members, seats, onPlan, onClose }: Props = $props();
 
   const voting = (id: MemberId) => seats.some((seat) => seat.id === id);
-  // The editable settings of the next epoch. They start from the room's settings at the time the sheet opened.
-  type Draft = { -readonly [Key in Exclude<keyof EpochChoice, 'seats'>]: EpochChoice[Key] };
-  const first = (): Draft => ({
+  // The editable settings of the next epoch. They start from the room's settings.
+  const first = (): Omit<EpochChoice, 'seats'> => ({
     protocol: header.protocol,
     profile: header.chosenProfile,
     state: 'carried',
@@ -41,16 +41,27 @@
     switches: header.switches,
     autoSwitches: header.autoSwitches,
   });
-  let plan = $state(first());
-  const initiallyUnseated = () => defaultNonVoters(members, voting);
-  let unseated = $state(initiallyUnseated());
+  const draft = new SheetDraft(
+    'epoch',
+    () => ({
+      plan: first(),
+      /** The ticks that the facilitator has changed, so that a later newcomer gets the default. */
+      isSeated: {} as Readonly<Record<MemberId, boolean>>,
+      wanted: null as number | null,
+    }),
+    () => [header.code, header.epoch],
+  );
+  const { plan, isSeated, wanted } = $derived(draft.fields);
+  const unseated = $derived.by(() => {
+    const byDefault = defaultNonVoters(members, voting);
+    return members.map(({ id }) => id).filter((id) => !(isSeated[id] ?? !byDefault.includes(id)));
+  });
 
   const chosen = $derived(
     members.map((member) => member.id).filter((id) => !unseated.includes(id)),
   );
   const bots = $derived(members.filter(({ bot }) => bot !== ''));
   const isBot = (id: MemberId) => bots.some((bot) => bot.id === id);
-  let wanted = $state<number | null>(null);
   const seatPlan = $derived(
     planSeats({
       protocol: plan.protocol,
@@ -74,7 +85,7 @@
   const stuck = $derived(hasLog(running) && header.alive + header.unheard < header.quorum);
 
   function toggle(id: MemberId) {
-    unseated = unseated.includes(id) ? unseated.filter((other) => other !== id) : [...unseated, id];
+    draft.change({ isSeated: { ...isSeated, [id]: unseated.includes(id) } });
   }
 
   function remarkOn({ id, bot, wantsSeat }: LobbyMember): string {
@@ -95,7 +106,7 @@
 
   <RulesPicker
     isRoom
-    bind:rules={plan}
+    bind:rules={() => plan, (rules) => draft.change({ plan: { ...plan, ...rules } })}
     families={roomFamilies}
     seats={seatPlan.size}
     defaultSwitches={defaultSwitchChoice}
@@ -123,7 +134,7 @@
       <div class="row wrap spread">
         <SeatStepper
           plan={{ ...seatPlan, sizeMin: Math.max(seatPlan.sizeMin, seated.length) }}
-          onChoose={(size) => (wanted = size)}
+          onChoose={(size) => draft.change({ wanted: size })}
         />
         <p class="small soft">New bots take the free seats.</p>
       </div>
@@ -153,7 +164,7 @@
             },
           ]}
           chosen={plan.state}
-          onChoose={(state) => (plan.state = state)}
+          onChoose={(state) => draft.change({ plan: { ...plan, state } })}
           fixed={false}
         />
       {/if}
@@ -180,7 +191,7 @@
   <button
     class="primary"
     type="button"
-    onclick={() => onPlan({ ...$state.snapshot(plan), seats: seated, size: seatPlan.size })}
+    onclick={() => onPlan({ ...plan, seats: seated, size: seatPlan.size })}
   >
     <Icon name="play" /><Text value={startLabel(plan.protocol, seatPlan.missingBots)} />
   </button>

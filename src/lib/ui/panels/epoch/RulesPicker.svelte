@@ -1,9 +1,10 @@
 <script lang="ts" module>
   import type { EpochChoice } from './epoch-choice.ts';
 
-  export type EpochRules<Name> = { protocol: Name } & {
-    -readonly [Key in keyof Omit<EpochChoice, 'protocol' | 'seats' | 'state'>]: EpochChoice[Key];
-  };
+  export type EpochRules<Name> = { readonly protocol: Name } & Omit<
+    EpochChoice,
+    'protocol' | 'seats' | 'state'
+  >;
 </script>
 
 <script lang="ts" generics="Name extends RoomProtocolName">
@@ -48,18 +49,14 @@
   const offered = $derived(protocolNamed(rules.protocol).switches);
   const switches = $derived(switchesForSeats(rules, seats, offered));
 
-  function choose(protocol: Name) {
-    rules.protocol = protocol;
-    rules.bug = null;
-    Object.assign(rules, defaultSwitches(protocol));
-  }
+  const change = (part: Partial<EpochRules<Name>>) => (rules = { ...rules, ...part });
+  const choose = (protocol: Name) => change({ protocol, bug: null, ...defaultSwitches(protocol) });
 
   /** Planting a bug turns the default switches off, because one may replace the rule that the bug breaks, and hide it. */
   function plant(bug: string | null, needs: readonly string[]) {
     const defaults = defaultSwitches(rules.protocol).switches;
     const chosen = rules.switches.filter((name) => !defaults.includes(name));
-    rules.bug = bug;
-    rules.switches = [...new Set([...chosen, ...(bug === null ? defaults : needs)])];
+    change({ bug, switches: [...new Set([...chosen, ...(bug === null ? defaults : needs)])] });
   }
 </script>
 
@@ -72,14 +69,14 @@
     {seats}
     {isRoom}
     chosen={rules.profile}
-    onChoose={(profile) => (rules.profile = profile)}
+    onChoose={(profile) => change({ profile })}
   />
   <OptionsRow
     {families}
     chosen={rules.protocol}
     onChoose={choose}
     {switches}
-    onToggle={(name, on) => Object.assign(rules, withChosenSwitch(rules, name, on, offered))}
+    onToggle={(name, on) => change(withChosenSwitch(rules, name, on, offered))}
     alsoOn={rules.bug === null ? [] : ['a planted bug']}
   >
     {#key rules.protocol}

@@ -1,7 +1,8 @@
 <script lang="ts">
-  import { roomFamilies, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+  import { roomFamilies, protocolNamed } from '#protocols/registry.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
+  import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';
   import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
@@ -16,19 +17,31 @@
     readonly quiet?: boolean;
   }
   const { plan, allowsLies, actions, quiet = false }: Props = $props();
-  /** The drafts in the instruction sheet and the protocol sheet. Each is `null` while its sheet is closed. */
-  let instruction = $state<string | null>(null);
-  let protocol = $state<RoomProtocolName | null>(null);
+  let sheet = $state<'instruction' | 'protocol' | null>(null);
+  const instructionDraft = new SheetDraft(
+    'instruction',
+    () => ({ instruction: plan.instruction }),
+    () => [plan.id, plan.instruction],
+  );
+  const protocolDraft = new SheetDraft(
+    'group-protocol',
+    () => ({ protocol: plan.protocol }),
+    () => [plan.id, plan.protocol],
+  );
+  const { instruction } = $derived(instructionDraft.fields);
+  const { protocol } = $derived(protocolDraft.fields);
 
   function instruct(event: SubmitEvent) {
     event.preventDefault();
-    void actions.instructGroups(instruction ?? '');
-    instruction = null;
+    void actions.instructGroups(instruction);
+    instructionDraft.clear();
+    sheet = null;
   }
 
   function changeProtocol() {
-    if (protocol) void actions.setGroupProtocol(protocol);
-    protocol = null;
+    void actions.setGroupProtocol(protocol);
+    protocolDraft.clear();
+    sheet = null;
   }
 </script>
 
@@ -57,20 +70,10 @@
   </button>
 {/if}
 {#if !plan.experiment}
-  <button
-    class:quiet
-    type="button"
-    aria-haspopup="dialog"
-    onclick={() => (instruction = plan.instruction)}
-  >
+  <button class:quiet type="button" aria-haspopup="dialog" onclick={() => (sheet = 'instruction')}>
     <Icon name="letter" />Instruction…
   </button>
-  <button
-    class:quiet
-    type="button"
-    aria-haspopup="dialog"
-    onclick={() => (protocol = plan.protocol)}
-  >
+  <button class:quiet type="button" aria-haspopup="dialog" onclick={() => (sheet = 'protocol')}>
     <Icon name="epoch" />Protocol…
   </button>
   <button class:quiet type="button" onclick={() => actions.allowLies(!allowsLies)}>
@@ -78,22 +81,26 @@
   </button>
 {/if}
 
-{#if instruction !== null}
-  <Sheet title="Instruction" onClose={() => (instruction = null)}>
+{#if sheet === 'instruction'}
+  <Sheet title="Instruction" onClose={() => (sheet = null)}>
     <form class="stack loose" onsubmit={instruct}>
-      <InstructionField bind:value={instruction} protocol={plan.protocol} {allowsLies} />
+      <InstructionField
+        bind:value={() => instruction, (typed) => instructionDraft.change({ instruction: typed })}
+        protocol={plan.protocol}
+        {allowsLies}
+      />
       <button class="primary" type="submit">
         <Text value={instruction.trim() === '' ? 'Show no instruction' : 'Show on all phones'} />
       </button>
     </form>
   </Sheet>
-{:else if protocol !== null}
+{:else if sheet === 'protocol'}
   {@const { title } = protocolNamed(protocol)}
-  <Sheet title="Protocol of all groups" onClose={() => (protocol = null)}>
+  <Sheet title="Protocol of all groups" onClose={() => (sheet = null)}>
     <ProtocolPicker
       families={roomFamilies}
       chosen={protocol}
-      onChoose={(name) => (protocol = name)}
+      onChoose={(name) => protocolDraft.change({ protocol: name })}
     />
     <p>With another protocol, each group keeps its people and loses its keys and values.</p>
     <button class="primary" type="button" onclick={changeProtocol}>

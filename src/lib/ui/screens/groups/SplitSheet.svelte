@@ -1,7 +1,7 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { roomFamilies } from '#protocols/registry.ts';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
+  import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import ProtocolPicker from '#ui/panels/epoch/ProtocolPicker.svelte';
@@ -21,8 +21,12 @@
     readonly onClose: () => void;
   }
   const { header, split, onGather, onClose }: Props = $props();
-  let protocol = $state(untrack(() => header.protocol));
-  let instruction = $state('');
+  const draft = new SheetDraft(
+    'split',
+    () => ({ protocol: header.protocol, instruction: '' }),
+    () => header.code,
+  );
+  const { protocol, instruction } = $derived(draft.fields);
 
   const preview = $derived(
     split.hadGroups
@@ -33,6 +37,7 @@
   function onsubmit(event: SubmitEvent) {
     event.preventDefault();
     void onGather({ protocol, instruction });
+    draft.clear();
     onClose();
   }
 </script>
@@ -46,9 +51,13 @@
     <ProtocolPicker
       families={roomFamilies}
       chosen={protocol}
-      onChoose={(name) => (protocol = name)}
+      onChoose={(name) => draft.change({ protocol: name })}
     />
-    <InstructionField bind:value={instruction} {protocol} allowsLies={header.lies} />
+    <InstructionField
+      bind:value={() => instruction, (typed) => draft.change({ instruction: typed })}
+      {protocol}
+      allowsLies={header.lies}
+    />
     <div class="go stack">
       <p class="number" class:tone-unknown={split.disabledBecause} role="status">
         <Text value={split.disabledBecause ?? preview} />

@@ -3,6 +3,7 @@
   import { SaveRunTask } from './save-run-task.svelte.ts';
   import SaveNowButton from './SaveNowButton.svelte';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Says whether the room is recorded, and saves the run. A facilitator saves all recordings, others only their own. */
@@ -13,7 +14,8 @@
   }
   const { recorded, isFacilitator, onSave }: Props = $props();
 
-  let anonymous = $state(false);
+  const draft = new SheetDraft('save-run', () => ({ anonymous: false }));
+  const { anonymous } = $derived(draft.fields);
   const saveTask = new SaveRunTask('Saved. To play it again, drop the file on the page “Rooms”.');
 
   function press() {
@@ -33,7 +35,11 @@
     />
   </p>
   <label class="small checkable">
-    <input type="checkbox" bind:checked={anonymous} disabled={saveTask.isBusy} />
+    <input
+      type="checkbox"
+      bind:checked={() => anonymous, (isTicked) => draft.change({ anonymous: isTicked })}
+      disabled={saveTask.isBusy}
+    />
     Leave out names, values and the room’s code. The file can be watched, but not replayed.
   </label>
   <button type="button" onclick={press}>

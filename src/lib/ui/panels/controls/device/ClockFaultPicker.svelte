@@ -8,6 +8,7 @@
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import { formatClockTime as timeOfDay } from '#ui/base/kit/text/durations.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { formatClockOffset, formatClockRate } from '#ui/cluster/model/seat-text.ts';
   import { clockForecast } from './clock-forecast.ts';
@@ -22,7 +23,8 @@
     protocolNamed(view.header.protocol).isUnordered
       ? { rate: 1, offsetMs: 10_000 }
       : { rate: clockRates[0], offsetMs: 0 };
-  let clock = $state.raw(first());
+  const draft = new SheetDraft('clock', first, () => view.header.protocol);
+  const clock = $derived(draft.fields);
   const { rate, offsetMs } = $derived(clock);
   const { effect, outcome, isSafe } = $derived(
     clockForecast(rate, protocolNamed(view.header.protocol), view.header.switches),
@@ -36,6 +38,12 @@
     if (rate !== 1) return `Run my clock at ${formatClockRate(rate)}`;
     return offsetMs === 0 ? 'Keep my clock correct' : `Set my clock ${formatClockOffset(offsetMs)}`;
   });
+
+  function setClock() {
+    const device = { clock };
+    draft.clear();
+    perform({ type: 'setDevice', device });
+  }
 </script>
 
 <div class="dials small">
@@ -44,7 +52,7 @@
     label="Speed"
     options={clockRates.map(formatClockRate)}
     chosen={clockRates.indexOf(rate)}
-    onChoose={(i) => (clock = { offsetMs, rate: clockRates[i] ?? rate })}
+    onChoose={(i) => draft.change({ rate: clockRates[i] ?? rate })}
   />
   <span class="soft" aria-hidden="true">Time of day</span>
   <SegmentedControl
@@ -53,18 +61,14 @@
       ms === 0 ? 'Correct' : `${ms < 0 ? '−' : '+'}${Math.abs(ms) / 1_000} s`,
     )}
     chosen={clockOffsetsMs.indexOf(offsetMs)}
-    onChoose={(i) => (clock = { rate, offsetMs: clockOffsetsMs[i] ?? offsetMs })}
+    onChoose={(i) => draft.change({ offsetMs: clockOffsetsMs[i] ?? offsetMs })}
   />
 </div>
 <p class="small" role="status">
   <Explained text={`${shown} ${effect}`.trim()} />
   <strong class:tone-unknown={!isSafe}><Explained text={outcome} /></strong>
 </p>
-<button
-  class="primary"
-  type="button"
-  onclick={() => perform({ type: 'setDevice', device: { clock } })}
->
+<button class="primary" type="button" onclick={setClock}>
   <Text value={label} />
 </button>
 

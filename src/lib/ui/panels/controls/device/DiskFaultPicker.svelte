@@ -3,6 +3,7 @@
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { formatDiskWriteTime } from '#ui/cluster/model/seat-text.ts';
   import { diskForecast } from './disk-forecast.ts';
@@ -13,8 +14,11 @@
   const kinds = ['Lying', 'Slow', 'Wiped'] as const;
   const times = [200, 1_000, 5_000];
 
-  let kind = $state<(typeof kinds)[number]>('Lying');
-  let writeMs = $state(1_000);
+  const draft = new SheetDraft('disk', () => ({
+    kind: 'Lying' as (typeof kinds)[number],
+    writeMs: 1_000,
+  }));
+  const { kind, writeMs } = $derived(draft.fields);
   const disk = $derived(kind === 'Slow' ? slowDisk(writeMs) : lyingDisk);
   const refusal = $derived.by(() => {
     if (kind === 'Wiped') return view.replica?.wipeDisabledBecause ?? null;
@@ -22,7 +26,14 @@
     return 'The facilitator does not allow lies, and a lying disk is one.';
   });
 
+  function setDisk() {
+    const device = { disk };
+    draft.clear();
+    perform({ type: 'setDevice', device });
+  }
+
   function wipe() {
+    draft.clear();
     perform({ type: 'crash' });
     perform({ type: 'restartWiped' });
   }
@@ -32,7 +43,7 @@
   label="My disk is"
   options={kinds}
   chosen={kinds.indexOf(kind)}
-  onChoose={(i) => (kind = kinds[i] ?? kind)}
+  onChoose={(i) => draft.change({ kind: kinds[i] ?? kind })}
 />
 <div class="chosen stack">
   {#if kind === 'Slow'}
@@ -40,7 +51,7 @@
       label="Time for a write"
       options={times.map(formatDiskWriteTime)}
       chosen={times.indexOf(writeMs)}
-      onChoose={(i) => (writeMs = times[i] ?? writeMs)}
+      onChoose={(i) => draft.change({ writeMs: times[i] ?? writeMs })}
     />
   {/if}
   <p class="small" role="status">
@@ -65,11 +76,7 @@
       onConfirm={wipe}
     />
   {:else if refusal === null}
-    <button
-      class="primary"
-      type="button"
-      onclick={() => perform({ type: 'setDevice', device: { disk } })}
-    >
+    <button class="primary" type="button" onclick={setDisk}>
       <Text value={kind === 'Slow' ? 'Make my disk slow' : 'Make my disk lie'} />
     </button>
   {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
   import { readAgendaFile, parseAgendaLink } from '../agendas/agenda-link.ts';
@@ -6,13 +7,15 @@
   /** Opens an agenda from a pasted link or from a file. */
   const { onOpen }: { onOpen: (agenda: Agenda) => void } = $props();
   const id = $props.id();
-  let link = $state('');
+  const draft = new SheetDraft('agenda-link', () => ({ link: '' }));
+  const { link } = $derived(draft.fields);
   let problem = $state('');
 
   async function open(read: () => Agenda | Promise<Agenda>) {
     problem = '';
     try {
       onOpen(await read());
+      draft.clear();
     } catch (error) {
       problem = (error as Error).message;
     }
@@ -33,7 +36,13 @@
 <div class="stack">
   <form class="with-button" {onsubmit}>
     <label for="{id}-link">The link of an agenda</label>
-    <input id="{id}-link" bind:value={link} autocomplete="off" translate="no" required />
+    <input
+      id="{id}-link"
+      bind:value={() => link, (typed) => draft.change({ link: typed })}
+      autocomplete="off"
+      translate="no"
+      required
+    />
     <button>Open</button>
   </form>
   <label class="stack tight">

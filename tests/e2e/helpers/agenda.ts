@@ -84,8 +84,7 @@ export async function startRoomWithAgenda(page: Page): Promise<string> {
 }
 
 /** On its wall: starts its first item. */
-export async function startAgenda(page: Page, { isScored = false } = {}): Promise<void> {
+export async function startAgenda(page: Page): Promise<void> {
   await pressInSlideMenu(page, 'Your agenda');
-  if (isScored) await page.getByLabel('Keep a score').check();
   await press(buttonNamed(page, 'Start the agenda'));
 }

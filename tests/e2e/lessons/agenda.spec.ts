@@ -3,7 +3,8 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { oneListLesson } from '#features/workshop/lessons/content/basics/one-list.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
-import { agendaItems, makeAgenda, startAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
+import { agendaLink } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
+import { agendaItems, makeAgenda, startRoomWithAgenda } from '../helpers/agenda.ts';
 import { readSharedLink } from '../helpers/navigation.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { asPowerShellSaves } from '../../setup/saved-forms.ts';
@@ -28,6 +29,7 @@ const question = {
   note: 'Erst schweigen.',
 };
 const scenario = 'Two stand for election at the same moment';
+const byHand = 'Set up Figure 8 yourself';
 
 async function saved(page: Page, button: string): Promise<Buffer> {
   const [download] = await Promise.all([page.waitForEvent('download'), tap(page, button)]);
@@ -126,13 +128,35 @@ test('an agenda is made in the page, and becomes a file, a handout, a link and h
   const summary = String(await saved(page, 'Save'));
   expect(summary).toContain(guess);
   expect(summary).toContain('&lt;b&gt;quorum');
+
+  const elsewhere = [
+    { type: 'scenario', protocol: 'raft', name: 'figure-8-by-hand', title: byHand },
+    { type: 'groups', protocol: 'raft', instruction: 'Crash your leader' },
+  ] as const;
+  await page.goto(`/${agendaLink({ version: 1, title: 'Woche 4', items: elsewhere })}`);
+  await tap(page, 'Play it alone');
+  await expect(now(page)).toContainText('do its tasks');
+  await tap(page, 'Skip');
+  await expect(main(page)).toContainText('Crash your leader');
+  await tap(page, 'Skip');
+  await expect(main(page)).toContainText('0 of 2 items done.');
 });
 
 test('a wall shows each kind of own item', async ({ page: wall }) => {
-  const byHand = 'Set up Figure 8 yourself';
   await makeAgenda(wall, 'Woche 3', [question, { sentence }, { scenario }, { scenario: byHand }]);
   await startRoomWithAgenda(wall);
-  await startAgenda(wall, { isScored: true });
+  await pressInSlideMenu(wall, 'Lessons');
+  await wall.getByLabel('Keep a score').check();
+  await wall.getByLabel('Save answers by name').check();
+  await tap(wall, 'Close');
+  await pressInSlideMenu(wall, 'Split into groups');
+  await wall.getByRole('dialog').getByRole('textbox').fill('Crash two');
+  await wall.reload();
+  await pressInSlideMenu(wall, 'Split into groups');
+  await expect(wall.getByRole('dialog').getByRole('textbox')).toHaveValue('Crash two');
+  await tap(wall, 'Close');
+  await pressNext(wall, 'Start the agenda');
+  await expect(main(wall)).toContainText('can save your answer with your name');
   await pressInSlideMenu(wall, 'Close the vote');
   await pressNext(wall, 'Go on');
   await expect(now(wall)).toContainText('The right answer is B: Drei {A}');

@@ -118,8 +118,8 @@ test(
     await tap(wall, 'Close');
 
     await wall.evaluate((lesson) => {
-      const plan = { isScored: true, isByName: false, holder: null };
-      return globalThis.synod.screen?.lessons?.controller?.start({ lesson }, plan);
+      globalThis.synod.screen?.lessons?.controller?.setOptions({ isScored: true, isByName: false });
+      return globalThis.synod.screen?.lessons?.controller?.start({ lesson });
     }, twoAreLeftLesson.id);
     const cleo = await phoneOf(wall);
     await enterHall(cleo, link, 'Cleo');

@@ -111,9 +111,13 @@ class Lecture {
   async #start(): Promise<void> {
     const room = this.#room;
     const { lesson, latecomers, hesitationMsMax } = this.#plan;
-    const options = { isScored: true, isByName: false, holder: null };
+    void present(this.#lessons).controls.dispatch({
+      type: 'setOption',
+      option: 'isScored',
+      isOn: true,
+    });
     const choice = { lesson: lesson.id };
-    void present(this.#lessons).controls.dispatch({ type: 'start', choice, ...options });
+    void present(this.#lessons).controls.dispatch({ type: 'start', choice, holder: null });
     await this.#expectOfAll('in the lesson', lessonShownTo);
     for (let count = 0; count < latecomers; count++) room.invite(phone);
     const voters = room.people.slice(this.#plan.isLecturerWall ? 1 : 0);

@@ -91,8 +91,7 @@ export class SimulatedWorkshop {
       }
     };
     present(room.founder.screen).seatChoice.setLarge(true);
-    const options = { isScored: false, isByName: false, holder: null };
-    void this.lessons.controls.dispatch({ type: 'start', choice: { agenda, index }, ...options });
+    void this.lessons.controls.dispatch({ type: 'start', choice: { agenda, index }, holder: null });
     this.#pressedAt = room.now;
   }
 

@@ -191,10 +191,7 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))(
         };
         await splitFor(0);
         await startLesson(room, wall, { agenda, index: 2 });
-        void lessons.controller?.start(
-          { agenda, index: 1 },
-          { isScored: true, isByName: false, holder: null },
-        );
+        void lessons.controller?.start({ agenda, index: 1 });
         await room.pass(20);
         await splitFor(5_000);
         await pressNext(room, wall, 'Start the countdown');

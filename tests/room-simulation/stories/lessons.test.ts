@@ -36,6 +36,7 @@ import {
   skipVote,
   slideOn,
   startLesson,
+  tickOption,
   turnoutTextOn,
   castVote,
   votesOn,
@@ -103,13 +104,11 @@ describe('votes', () => {
         const unannounced = answerTextOf(whoTakesOverLesson, 0, 'right');
         await play(room, whoTakesOverLesson);
         await castVote(room, ben, unannounced);
-        await giveLecturerCommand(room, wall, { type: 'setByName', isByName: true });
+        await tickOption(room, wall, 'isByName');
         await room.pass(1_000);
         expect(isAnnounced(ben)).toBe(false);
 
-        await startLesson(room, wall, twoAreLeftLesson, {
-          isByName: roomLessonsOf(wall).workshop?.isByName ?? false,
-        });
+        await startLesson(room, wall, twoAreLeftLesson);
         await expectOnScreens(room, [ben, cleo], isAnnounced, true);
         for (const voter of [ben, cleo]) await castVote(room, voter, wrong);
         await pressStepCommand(room, wall, 'askAgain');

@@ -124,8 +124,7 @@ test.each([
 test('a lesson ends if its cluster is undone, and leaves the cluster in use alone', () =>
   withDeputies(async (room, [ana, ben]) => {
     ana.setNetwork('silent');
-    const options = { isScored: false, isByName: false, holder: null };
-    void present(ana.screen?.lessons?.controller).start({ lesson: 'both-sides' }, options);
+    void present(ana.screen?.lessons?.controller).start({ lesson: 'both-sides' });
     await expectOnScreens(room, [ana], epochOn, 2);
     await changeAndWrite(room, ben);
     ana.setNetwork('online');

@@ -257,13 +257,7 @@ describe('state that was sent only once', () => {
         void room.facilitatorActions.delegate(sessionOf(ben).id);
         await room.pass(1_000);
         const choice = { lesson: 'one-list' };
-        const start = {
-          type: 'start',
-          choice,
-          isScored: false,
-          isByName: false,
-          holder: null,
-        } as const;
+        const start = { type: 'start', choice, holder: null } as const;
         void present(ben.screen?.lessons).controls.dispatch(start);
         await expectWithin(room, 10_000, () => ana.view?.header.epoch, 2);
         ben.tab.reload();

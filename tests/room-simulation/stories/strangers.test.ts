@@ -61,8 +61,7 @@ function membersOf({ founder }: SimulatedRoom): readonly string[] {
 async function play(room: SimulatedRoom): Promise<{ people: readonly string[]; ms: number }> {
   const { controller, nameOf } = roomLessonsOf(room.founder);
   const began = room.now;
-  const plan = { isScored: false, isByName: false, holder: null };
-  void present(controller).start({ lesson: whoseValueWinsLesson.id }, plan);
+  void present(controller).start({ lesson: whoseValueWinsLesson.id });
   await waitFor(room, startMsMax, () => !present(controller).isBusy);
   const cast = present(controller?.run).cast.filter(({ isBot }) => !isBot);
   return { people: cast.map(({ id }) => nameOf(id)), ms: room.now - began };

@@ -123,6 +123,13 @@ export class GroupCoordinator implements CoordinatorHandle {
     return idsWithRole(this.#findAttendees(), 'person');
   }
 
+  forgetResults(): void {
+    const table = this.#editor?.table;
+    if (!table) return;
+    const version = table.version + 1;
+    this.#share(this.#edit({ ...table, version, results: [], isGathering: true }).table);
+  }
+
   formAnew(number: number): void {
     const code = this.groups[number - 1]?.code;
     const coordinator = firstFacilitatorOf(this.#session);
@@ -325,8 +332,7 @@ export class GroupCoordinator implements CoordinatorHandle {
   }
 
   /** If the group table has changed, stores it and sends it to the other facilitators. */
-  #share(): void {
-    const table = this.#current?.table;
+  #share(table = this.#current?.table): void {
     if (!table || isSame(table, this.#shared)) return;
     this.#shared = structuredClone(table);
     void this.#session.seat.put(this.#recordKey, this.#shared);

@@ -65,8 +65,8 @@ export async function ask(
   const askedAt = await wall.evaluate(
     async (choice) => {
       const at = Date.now();
-      const plan = { isScored: true, isByName: false, holder: null };
-      await synod.screen?.lessons?.controller?.start(choice, plan);
+      synod.screen?.lessons?.controller?.setOptions({ isScored: true, isByName: false });
+      await synod.screen?.lessons?.controller?.start(choice);
       return at;
     },
     { agenda, index },

@@ -44,14 +44,12 @@ export const activityFuzzActions = {
     if (view.split.plan || !screen.lessons) return false;
     const choice = { lesson: random.pick(lessons).id };
     oracle.noteLesson();
-    const isScored = random.chance(500);
-    return screen.lessons.controls.dispatch({
-      type: 'start',
-      choice,
-      isScored,
-      isByName: false,
-      holder: null,
+    void screen.lessons.controls.dispatch({
+      type: 'setOption',
+      option: 'isScored',
+      isOn: random.chance(500),
     });
+    return screen.lessons.controls.dispatch({ type: 'start', choice, holder: null });
   }),
   'lead the lesson': facilitatorFuzzAction(
     8,

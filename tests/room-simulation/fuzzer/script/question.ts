@@ -26,8 +26,9 @@ const quiz: Agenda = {
 
 export function askQuestion({ screen }: Person): void {
   const choice = { agenda: quiz, index: 0 };
-  const plan = { isScored: true, isByName: true, holder: null };
-  void screen?.lessons?.controls.dispatch({ type: 'start', choice, ...plan });
+  for (const option of ['isScored', 'isByName'] as const)
+    void screen?.lessons?.controls.dispatch({ type: 'setOption', option, isOn: true });
+  void screen?.lessons?.controls.dispatch({ type: 'start', choice, holder: null });
 }
 
 /** The open question on the screen of a voter, and that voter's answer; `null` on any other screen. */

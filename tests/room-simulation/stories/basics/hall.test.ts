@@ -109,13 +109,8 @@ test('a latecomer votes from the hall, keeps the vote through a reload, and sees
     const link = await openHall(room);
     const { controls } = present(ana.screen?.lessons);
     const choice = { lesson: twoAreLeftLesson.id };
-    void controls.dispatch({
-      type: 'start',
-      choice,
-      isScored: true,
-      isByName: false,
-      holder: null,
-    });
+    void controls.dispatch({ type: 'setOption', option: 'isScored', isOn: true });
+    void controls.dispatch({ type: 'start', choice, holder: null });
     await expectOnScreens(room, [ana], epochOn, 1);
     const ben = await enter(room, 'Ben', link);
     const lessonOn = ({ guest }: Person) => guest?.state.view.lesson;

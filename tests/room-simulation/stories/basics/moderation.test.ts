@@ -118,13 +118,7 @@ test('[T6] in the middle of a lesson, the facilitator blanks the wall, renames a
       sessionOf(ana).setWantsSeat(false);
       const lessons = present(ana.screen?.lessons);
       const choice = { lesson: twoAreLeftLesson.id };
-      void lessons.controls.dispatch({
-        type: 'start',
-        choice,
-        isScored: false,
-        isByName: false,
-        holder: null,
-      });
+      void lessons.controls.dispatch({ type: 'start', choice, holder: null });
       const phaseOn = ({ screen }: Person) => screen?.lessons?.view?.phase;
       await expectOnScreens(room, room.people, phaseOn, 'ask');
       for (const { screen } of [ben, eve]) screen?.lessons?.answer(1);

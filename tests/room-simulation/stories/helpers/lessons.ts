@@ -1,10 +1,14 @@
 /** Leads lessons and takes part in them. Each function calls what the component of that button calls. */
 import { expect } from 'vitest';
-import type { LecturerCommand, StepCommand } from '#features/workshop/lessons/runner/commands.ts';
+import type {
+  LecturerCommand,
+  StepCommand,
+  WorkshopOptions,
+} from '#features/workshop/lessons/runner/commands.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { remoteInvitationUrl } from '#ui/base/addresses/invitation-params.ts';
 import type { LessonChoice } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-import type { LessonStartOptions } from '#features/workshop/in-room/workshop-controller.ts';
 import type { LessonView } from '#features/workshop/ui/lessons/view.ts';
 import { describeScene } from '#ui/cluster/scene/scene-text.ts';
 import { allFeaturePanelUis } from '#features/workshop/ui/lessons/panel-uis.ts';
@@ -77,16 +81,21 @@ export async function giveLecturerCommand(
   expect(await tryLecturerCommand(room, lecturer, command)).toBe('');
 }
 
-/** Starts a lesson, or an item of an agenda. */
-export function startLesson(
+/** Ticks an option under *Lessons*. */
+export const tickOption = (room: SimulatedRoom, lecturer: Person, option: keyof WorkshopOptions) =>
+  giveLecturerCommand(room, lecturer, { type: 'setOption', option, isOn: true });
+
+/** Ticks the options of `plan`, and starts a lesson or an item of an agenda. */
+export async function startLesson(
   room: SimulatedRoom,
   lecturer: Person,
   what: Lesson | LessonChoice,
-  plan: Partial<LessonStartOptions> = {},
+  plan: Partial<WorkshopOptions> & { readonly holder?: MemberId | null } = {},
 ): Promise<void> {
   const choice = 'steps' in what ? { lesson: what.id } : what;
-  const plain = { isScored: false, isByName: false, holder: null };
-  return giveLecturerCommand(room, lecturer, { type: 'start', choice, ...plain, ...plan });
+  if (plan.isScored) await tickOption(room, lecturer, 'isScored');
+  if (plan.isByName) await tickOption(room, lecturer, 'isByName');
+  await giveLecturerCommand(room, lecturer, { type: 'start', choice, holder: plan.holder ?? null });
 }
 
 /** Waits until the lecturer's main button has `label`, and can be pressed. */

@@ -183,8 +183,7 @@ describe('the generals', () => {
       async (room, [ana]) => {
         const lessons = await waitForLessons(room, ana);
         const choice = { lesson: 'whom-do-you-believe' };
-        const start = { choice, isScored: false, isByName: false, holder: null };
-        void lessons.controls.dispatch({ type: 'start', ...start });
+        void lessons.controls.dispatch({ type: 'start', choice, holder: null });
         const isAtThirdResult = (): boolean => {
           const run = lessons.controller?.workshop.run;
           if (!run) return false;

@@ -12,6 +12,7 @@ import {
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
 import { assignRoles, wipesDisks } from '#features/workshop/lessons/roles/assign-roles.ts';
+import { replacementNameOf } from './kept-names.ts';
 import { SeatRotation } from './seat-rotation.ts';
 import type { WorkshopRoom } from './workshop-room.ts';
 
@@ -33,10 +34,10 @@ export class LessonCasting {
 
   /**
    * Appends the people whom the slides of `run` name to `players`: its cast, or those of a group's lie. They are sorted by
-   * id, so that the order does not reveal their roles.
+   * id, so that the order does not reveal their roles. Every latecomer gets this list, so hidden names are replaced.
    */
   withPlayersOf(run: LessonRun | null, players: Workshop['players'] = []) {
-    const { room, hall } = this.#handle;
+    const { room, hall, moderation } = this.#handle;
     const people = [
       ...(run?.cast.filter(({ isBot }) => !isBot) ?? []),
       ...(run?.groupResults?.lie?.seats.flatMap(({ id }) => (id ? { id } : [])) ?? []),
@@ -46,7 +47,9 @@ export class LessonCasting {
       return name ? { id, name } : [];
     });
     const others = players.filter(({ id }) => !added.some((one) => one.id === id));
-    return [...others, ...added].slice(-lessonLimits.playersMax);
+    return [...others, ...added]
+      .slice(-lessonLimits.playersMax)
+      .map(({ id, name }) => ({ id, name: replacementNameOf(moderation, id) ?? name }));
   }
 
   /**

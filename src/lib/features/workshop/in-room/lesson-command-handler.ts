@@ -81,6 +81,7 @@ export class LessonCommandHandler {
       .toSorted((a, b) => (a.handSince ?? 0) - (b.handSince ?? 0));
     return {
       version: context.version,
+      options: this.#controller.options,
       next: this.#nextLabel(context),
       nextRefusal: nextCommandRefusalOf(context),
       available: availableStepCommands(context),
@@ -105,8 +106,9 @@ export class LessonCommandHandler {
     if (pages !== this.#history.pages) this.#save({ ...this.#history, pages });
   }
 
-  /** Synchronises the elapsed time of the lessons with the presenter's status. */
-  follow({ minutes }: PresenterStatus): void {
+  /** Adopts the options and the elapsed time of the lessons from the presenter's status. */
+  follow({ options, minutes }: PresenterStatus): void {
+    this.#controller.setOptions(options);
     if (minutes === null || minutes === this.status.minutes) return;
     this.#save({
       ...this.#history,
@@ -154,8 +156,8 @@ export class LessonCommandHandler {
         return controller.finish();
       case 'leave':
         return controller.leave();
-      case 'setByName':
-        return controller.setByName(command.isByName);
+      case 'setOption':
+        return controller.setOptions({ ...controller.options, [command.option]: command.isOn });
       case 'start':
         return this.#start(command, context);
     }
@@ -163,13 +165,13 @@ export class LessonCommandHandler {
 
   #next(context: LecturerCommandContext): void {
     const controller = this.#controller;
-    const { agenda, isScored, isByName } = controller.workshop;
+    const { agenda } = controller.workshop;
     if (this.#gathering) void this.#handle.facilitator.split(this.#gathering);
     else if (this.#adjacentInstruction(1)) controller.next();
     else if (context.isSplit) void this.#handle.facilitator.callBack();
     else if (context.earlier) controller.showEarlier(this.#adjacentPages.after);
     else if (!context.run && agenda)
-      this.#start({ choice: { agenda, index: 0 }, isScored, isByName, holder: null }, context);
+      this.#start({ choice: { agenda, index: 0 }, holder: null }, context);
     else if (context.run?.phase === 'ask' && !context.progress.isCounting)
       controller.startCountdown();
     else if (context.run && isGroupsTurn(context.run)) controller.startGroups();
@@ -178,9 +180,8 @@ export class LessonCommandHandler {
 
   #back({ isSplit }: LecturerCommandContext): void {
     const controller = this.#controller;
-    const { isScored, isByName } = controller.workshop;
     const previous = this.#adjacentInstruction(-1);
-    if (previous) void controller.start(previous, { isScored, isByName, holder: null });
+    if (previous) void controller.start(previous);
     else if (isSplit) controller.undoSplit();
     else controller.showEarlier(this.#adjacentPages.before);
   }
@@ -195,25 +196,33 @@ export class LessonCommandHandler {
     return directGroupPlanOf(agenda.items[index]) && { agenda, index };
   }
 
-  /** Starts a lesson or an agenda item. A different agenda resets the elapsed time and the history of pages. */
+  /** Starts a lesson or an agenda item. A new workshop or a different agenda resets the elapsed time and the history of pages. */
   #start(
-    {
-      choice,
-      isScored,
-      isByName,
-      holder,
-    }: Omit<Extract<LecturerCommand, { type: 'start' }>, 'type'>,
-    { isOn }: LecturerCommandContext,
+    { choice, holder }: Omit<Extract<LecturerCommand, { type: 'start' }>, 'type'>,
+    { isOn, run }: LecturerCommandContext,
   ): void {
+    const isNewWorkshop = this.#beginsWorkshop(choice, run);
     const isOther = 'agenda' in choice && !isSame(choice.agenda, this.#controller.workshop.agenda);
     if ('agenda' in choice) setPendingAgenda(null);
-    if (isOther || !isOn) this.#save({ began: this.#handle.room.clock.wallClock(), pages: [] });
-    void this.#controller.start(choice, { isScored, isByName, holder });
+    if (isNewWorkshop || isOther || !isOn)
+      this.#save({ began: this.#handle.room.clock.wallClock(), pages: [] });
+    void this.#controller.start(choice, { holder, isNewWorkshop });
+  }
+
+  /**
+   * Whether `choice` begins a new workshop. The first item of an agenda always does. After the lessons have ended, so
+   * does a repetition: an item before the last one that was shown, or a lesson that has its record.
+   */
+  #beginsWorkshop(choice: LessonChoice, running: LessonRun | null): boolean {
+    if ('lesson' in choice)
+      return !running && this.#controller.records.some(({ lesson }) => lesson === choice.lesson);
+    const reached = this.#history.pages.findLast(({ run }) => run.place)?.run.place?.index ?? 0;
+    return choice.index === 0 || (!running && choice.index < reached);
   }
 
   #playAgain(context: LecturerCommandContext): void {
     const controller = this.#controller;
-    const { agenda, isScored, isByName } = controller.workshop;
+    const { agenda } = controller.workshop;
     const shown = context.earlier ?? context.run;
     if (!shown) return;
     const { what, seconds } = this.#again(context);
@@ -221,7 +230,7 @@ export class LessonCommandHandler {
     if (what === 'step') return controller.playAgain(Math.max(shown.step, shown.replayTo));
     const choice =
       agenda && shown.place ? { agenda, index: shown.place.index } : { lesson: shown.lesson };
-    void controller.start(choice, { isScored, isByName, holder: null });
+    void controller.start(choice);
   }
 
   /**

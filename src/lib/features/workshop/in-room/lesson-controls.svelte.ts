@@ -11,6 +11,7 @@ import {
   type PresenterStatus,
   type LecturerCommand,
   type VersionedCommand,
+  type WorkshopOptions,
 } from '#features/workshop/lessons/runner/commands.ts';
 import type { LessonMessage } from '#features/workshop/lessons/messages.ts';
 import { lessonsActivity } from '#features/workshop/activity.ts';
@@ -26,6 +27,8 @@ const lostMs = 5_000;
 export class LessonControls {
   /** The presenter's latest status; `null` for a guest, and until the first one arrives. */
   status = $state.raw<PresenterStatus | null>(null);
+  /** The options with which the next lesson would start. */
+  options = $state.raw<WorkshopOptions>({ isScored: false, isByName: false });
   isConnected = $state(false);
   /** Whether the tab of `owner` has left the room, as far as this one can tell. */
   isOwnerGone = $state(false);
@@ -103,6 +106,7 @@ export class LessonControls {
       this.status = null;
       return;
     }
+    this.#showOptions(this.#own.controller);
     const now = clock.now();
     const isOwner = this.owner === id;
     this.isConnected = isOwner || now - this.#receivedAt < lostMs;
@@ -128,6 +132,7 @@ export class LessonControls {
       this.isOwnerGone = false;
       if (!isSame(message.status, this.status)) this.status = message.status;
       this.#own.commandHandler.follow(message.status);
+      this.#showOptions(this.#own.controller);
       this.#followHall(from, message.status);
     }
     if (message.type === 'lessonReply') this.#answers.answer(message.id, message);
@@ -140,6 +145,10 @@ export class LessonControls {
       id: message.id,
       refusal,
     });
+  }
+
+  #showOptions({ options }: WorkshopController): void {
+    if (!isSame(options, this.options)) this.options = options;
   }
 
   /** Tells the founder's tab that a remote exists, so that it becomes a wall. Repeated, as that tab may be reloading. */
@@ -166,6 +175,7 @@ export class LessonControls {
    */
   #isForOwnTab({ type }: LecturerCommand): boolean {
     if (this.owner === this.#handle.room.id) return true;
+    if (type === 'setOption') return this.isOwnerGone;
     if (this.isRemote) return type === 'start' && this.isOwnerGone;
     return type === 'start' || type === 'leave';
   }

@@ -330,9 +330,23 @@ export class RoomLessons implements LessonActions {
     this.agenda = this.controller?.workshop.agenda ?? null;
     this.controls.tick(this.controller);
     this.#announceCode();
+    if (this.controller) this.#storeWhileIdle(this.controller);
     if (!this.controller || facilitators.length === 1) return;
     this.#timer = clock.setTimeout(() => this.#tick(), idleTickMs);
     if (this.agenda && id === founder) this.#agendaSender.share(this.agenda);
+  }
+
+  /** The options and the players' names also change while no lesson runs. */
+  #storeWhileIdle(controller: WorkshopController): void {
+    if (!this.#stored) return;
+    controller.moderatePlayers();
+    const { by, workshop } = this.#stored;
+    const { options } = controller;
+    const { players = [], agenda } = controller.workshop;
+    const { isScored, isByName, players: storedPlayers = [] } = workshop;
+    if (isSame([options, players], [{ isScored, isByName }, storedPlayers])) return;
+    this.#stored = { by, workshop: { ...workshop, ...options, players, agenda } };
+    void this.#storedWorkshop.save(this.#stored);
   }
 
   /** Tells the room which code the rest of the agenda needs. Only the tab that executes commands does so. */
@@ -473,7 +487,9 @@ export class RoomLessons implements LessonActions {
       if (!isSame(past, this.past)) this.past = past;
     }
     if (isSame(view, this.view)) return;
-    const finished = view?.record && !this.view?.record && lessonNamed(view.id);
+    // A person who arrives at the verdict has not done the lesson.
+    const hasTakenPart = this.view?.id === view?.id && !this.view?.record;
+    const finished = view?.record && hasTakenPart && lessonNamed(view.id);
     if (finished) completeLesson(finished);
     this.view = view;
   }

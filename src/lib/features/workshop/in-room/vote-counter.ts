@@ -14,6 +14,7 @@ import {
 import type { OwnAudienceVotes, AudienceVote } from '#runtime/hall/content.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
 import { pollsOf } from '#features/workshop/lessons/lesson-run.ts';
+import { replacementNameOf } from './kept-names.ts';
 
 /** The shortest interval between two writes of the ballots to disk, in ms. */
 export const ballotWriteIntervalMs = 500;
@@ -60,6 +61,8 @@ export class VoteCounter {
     const { moderation } = this.#options;
     if (moderation.rules !== this.#rules) {
       this.#rules = moderation.rules;
+      // The scores must not show a hidden name until the next count is due.
+      this.#pauseMs = 0;
       this.#ballots.exclude((id) => moderation.isRemoved(id));
     }
     return this.#ballots;
@@ -80,14 +83,15 @@ export class VoteCounter {
 
   /** Counts, stores and confirms new votes. Called while this tab presents, with the `ms` since the last call. */
   tick(ms: number, workshop: Workshop): void {
+    const { ballots } = this;
     this.#pauseMs -= ms;
     if (this.#isWriting || this.#pauseMs > 0) return;
     this.#pauseMs = ballotWriteIntervalMs;
-    const { ballots } = this;
-    const { names, rules } = this.#options.moderation;
+    const { moderation } = this.#options;
+    const { names, rules } = moderation;
     // Move a person's votes to their new device. This is repeated, because the old device may still vote.
     for (const { id, was } of rules.given) if (was) ballots.move(was, id);
-    ballots.rename((id) => names.get(id));
+    ballots.rename((id) => names.get(id) ?? replacementNameOf(moderation, id));
     if (this.#written?.version === ballots.version && this.#written.workshop === workshop) return;
     const confirmed = this.#count(workshop);
     const isStored = this.#written?.version === ballots.version;

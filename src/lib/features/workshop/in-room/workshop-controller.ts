@@ -21,6 +21,7 @@ import {
   restartInterruptedStep,
   restartLessonStep,
 } from '#features/workshop/lessons/runner/run-transitions.ts';
+import type { WorkshopOptions } from '#features/workshop/lessons/runner/commands.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import {
   lessonLimits,
@@ -66,6 +67,7 @@ import {
   type LessonChoice,
 } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 import { startDefaultCluster, type LessonClusterControls } from './cluster-setup.ts';
+import { EarlierWorkshops } from './earlier-workshops.ts';
 import { LessonAttendance } from './lesson-attendance.ts';
 import { LessonCasting } from './lesson-casting.ts';
 import { PresentedCluster } from './presented-cluster.ts';
@@ -76,9 +78,11 @@ import type { WorkshopRoom } from './workshop-room.ts';
 /** How long a step waits for a disconnected player before it restarts without them. It never waits for a removed one. */
 const goneMsMax = 20_000;
 
-export interface LessonStartOptions extends Pick<Workshop, 'isScored' | 'isByName'> {
-  /** The member who gets the first secret card; `null` for a random one. */
-  readonly holder: MemberId | null;
+interface LessonStartOptions {
+  /** The member who gets the first secret card. By default it is drawn at random. */
+  readonly holder?: MemberId | null;
+  /** Whether the results so far are put aside, so that all counts begin at zero. */
+  readonly isNewWorkshop?: boolean;
 }
 
 /** The item after the running one. Only a facilitator's workshop has an agenda. */
@@ -104,6 +108,7 @@ export class WorkshopController {
   workshop: Workshop;
   /** Why the last queued task failed, as a sentence; empty if it succeeded. */
   problem = '';
+  readonly earlierWorkshops: EarlierWorkshops;
   readonly #handle: WorkshopRoom;
   readonly #screen: FacilitatorScreen;
   readonly #counter: VoteCounter;
@@ -129,9 +134,13 @@ export class WorkshopController {
     this.#casting = new LessonCasting(handle);
     this.#cluster = new PresentedCluster(handle, screen);
     this.#attendance = new LessonAttendance(handle);
+    this.earlierWorkshops = new EarlierWorkshops(handle);
     this.workshop = workshop;
     // A relayed link takes seconds to return, and a question may begin meanwhile.
-    if (workshop.run || workshop.afterSplit) this.#attendance.expectReturns();
+    if (workshop.run || workshop.afterSplit) {
+      this.#attendance.expectReturns();
+      void this.#attendance.recallVoters();
+    }
     this.#setRun(workshop.run);
     this.#runner?.onReload();
   }
@@ -155,6 +164,11 @@ export class WorkshopController {
   /** Resolves when the work that was queued so far is done. */
   get finished(): Promise<void> {
     return this.#work;
+  }
+
+  get options(): WorkshopOptions {
+    const { isScored, isByName } = this.workshop;
+    return { isScored, isByName };
   }
 
   get progress(): LessonProgress {
@@ -192,6 +206,9 @@ export class WorkshopController {
   /** Adopts the workshop that another facilitator, the presenter, has sent. */
   follow(workshop: Workshop): void {
     if (this.#working > 0) return;
+    const { began, run, past } = this.workshop;
+    if (workshop.began && workshop.began !== began && (run || past.length > 0))
+      void this.earlierWorkshops.add(this);
     this.workshop = { ...workshop, agenda: this.workshop.agenda };
     this.#runner = null;
     this.#attendance.reset();
@@ -218,21 +235,46 @@ export class WorkshopController {
   }
 
   /** Starts a lesson or an agenda item. A single lesson keeps the agenda, so that the lecturer can return to it. */
-  start(choice: LessonChoice, { holder, ...plan }: LessonStartOptions): Promise<void> {
+  start(
+    choice: LessonChoice,
+    { holder = null, isNewWorkshop }: LessonStartOptions = {},
+  ): Promise<void> {
     const { room, facilitator, groups } = this.#handle;
     // Take over first, or the old presenter would start its own next item when the groups return.
     if (this.isSplit && room.presenter && room.presenter !== room.id) void this.takeOver();
     return this.#enqueue(async () => {
+      const replaces = isNewWorkshop && this.records.length > 0;
+      if (replaces && this.isSplit) await facilitator.callBack();
       const staysSplit = await this.#leadGroupsTo(chosenItemOf(choice));
-      const isAlone = !staysSplit && groups.drawable.length === 0;
+      const isAlone = !staysSplit && groups.drawable.length + this.#attendance.missing.length === 0;
       // This tab must become a wall before the roles are assigned, because a wall gets no role.
       if ('agenda' in choice) this.#screen.seatChoice.noteLecture();
       const run = await this.#firstRun(isAlone ? choiceForOnePerson(choice) : choice, holder);
       const { agenda } = 'agenda' in choice ? choice : this.workshop;
-      this.workshop = { ...withoutAfterSplit(this.workshop), ...plan, agenda, past: this.records };
+      if (replaces) await this.#replaceWorkshop();
+      else await this.#keepOldestVotes(run);
+      this.workshop = { ...withoutAfterSplit(this.workshop), agenda, past: this.records };
       this.#setRun(run);
       if (room.presenter !== room.id) await facilitator.setPresenter(room.id);
     });
+  }
+
+  /** Sets all counts to zero, once the results so far are on the disk. Votes without a record go by themselves. */
+  async #replaceWorkshop(): Promise<void> {
+    await this.earlierWorkshops.add(this);
+    this.#handle.groups.forgetResults();
+    this.#counter.topScores = [];
+    this.workshop = { ...this.workshop, began: this.#now, run: null, past: [], topScores: [] };
+    this.#runner = null;
+  }
+
+  /** The records of `next` may push the oldest ones out of a full list. Their votes then stay in a copy. */
+  async #keepOldestVotes(next: LessonRun): Promise<void> {
+    const { records, earlierWorkshops } = this;
+    const added = experimentOfRun(next) ? 2 : 1;
+    const dropped = records.slice(0, Math.max(0, records.length + added - lessonLimits.pastMax));
+    const polls = dropped.flatMap((record) => record.polls);
+    if (!polls.every((poll) => earlierWorkshops.has(poll))) await earlierWorkshops.add(this);
   }
 
   /** Gives the groups the instruction of `item`, or calls them back if it has none. Resolves to whether they stay. */
@@ -272,11 +314,10 @@ export class WorkshopController {
 
   /** Ends the phase. After a verdict, the next item of the agenda begins, or the summary. */
   next(): void {
-    const { run, agenda, isScored, isByName } = this.workshop;
+    const { run, agenda } = this.workshop;
     if (run?.phase !== 'verdict') this.#endPhase();
     else if (!agenda || !run.place || !nextAgendaItem(this.workshop)) this.finish();
-    else if (this.#working === 0)
-      void this.start({ agenda, index: run.place.index + 1 }, { isScored, isByName, holder: null });
+    else if (this.#working === 0) void this.start({ agenda, index: run.place.index + 1 });
   }
 
   /** Ends the current phase. If the real cluster gave an unexpected result, replays the step in a simulation instead. */
@@ -292,7 +333,7 @@ export class WorkshopController {
 
   /** Leaves out the running groups item, and the free play that follows it directly. A prediction still gets its answer. */
   skipGroups(): void {
-    const { run, agenda, isScored, isByName } = this.workshop;
+    const { run, agenda } = this.workshop;
     if (run?.phase === 'voted') return this.next();
     const from = run?.place?.index ?? 0;
     const index =
@@ -300,7 +341,7 @@ export class WorkshopController {
         (item, i) => i > from && (item.type !== 'groups' || item.experiment),
       ) ?? -1;
     if (!agenda || index < 0) this.finish();
-    else void this.start({ agenda, index }, { isScored, isByName, holder: null });
+    else void this.start({ agenda, index });
   }
 
   /**
@@ -345,9 +386,16 @@ export class WorkshopController {
     this.#runner?.askAgain();
   }
 
-  /** Sets whether votes are recorded by name, from the next question on. */
-  setByName(isByName: boolean): void {
-    this.workshop = { ...this.workshop, isByName };
+  /** `isByName` holds from the next question on, because each question announces it. */
+  setOptions(options: WorkshopOptions): void {
+    if (!isSame(options, this.options)) this.workshop = { ...this.workshop, ...options };
+  }
+
+  /** Takes the names that a facilitator has hidden out of the list of players. */
+  moderatePlayers(): void {
+    const { players: before = [] } = this.workshop;
+    const players = this.#casting.withPlayersOf(null, before);
+    if (!isSame(players, before)) this.workshop = { ...this.workshop, players };
   }
 
   /** Pauses the lesson and shows an earlier `page` on all screens. With `undefined`, returns to the running lesson. */
@@ -409,6 +457,7 @@ export class WorkshopController {
     const { room, facilitator } = this.#handle;
     const runner = this.#runner;
     this.#count(ms);
+    this.moderatePlayers();
     if (!runner) return this.#attendance.reset();
     this.#attendance.tick(ms, runner.run);
     if (this.isSplit) return this.#waitForGroups(runner);

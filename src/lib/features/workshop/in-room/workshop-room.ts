@@ -57,7 +57,10 @@ export interface WorkshopRoom {
     Facilitator,
     'setPresenter' | 'setUpcomingCode' | 'gather' | 'split' | 'healGroups' | 'callBack'
   >;
-  readonly groups: Pick<CoordinatorHandle, 'drawable' | 'hadGroups' | 'results' | 'isUnderWay'>;
+  readonly groups: Pick<
+    CoordinatorHandle,
+    'drawable' | 'hadGroups' | 'results' | 'isUnderWay' | 'forgetResults'
+  >;
   readonly hall: Pick<
     HallHost,
     'isHost' | 'guests' | 'mayVote' | 'show' | 'sendVotes' | 'followHands' | 'listen'

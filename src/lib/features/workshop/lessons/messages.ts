@@ -252,6 +252,8 @@ export const lessonPageSchema = v.strictObject({
 export type LessonPage = Of<typeof lessonPageSchema>;
 
 export const workshopSchema = v.strictObject({
+  /** When this workshop replaced an earlier one, in ms since 1970. Absent in a room's first workshop. */
+  began: v.exactOptional(integerSchema),
   /** The running lesson; `null` when the workshop is over and screens show its summary. */
   run: v.nullable(runSchema),
   /** The earlier page that the screens show after the presenter presses *Back*. Meanwhile `run` is paused. */
@@ -268,7 +270,7 @@ export const workshopSchema = v.strictObject({
   /** Whether the next questions announce that the lecturer may save who answered what. */
   isByName: v.boolean(),
   past: list(lessonRecordSchema, lessonLimits.pastMax),
-  /** The names that players typed, so that a latecomer can name players who have left. Moderation still applies. */
+  /** The players' names, so that a latecomer can name those who have left. It has no name that a facilitator hid. */
   players: v.exactOptional(
     list(v.strictObject({ id: replicaIdSchema, name: nameSchema }), lessonLimits.playersMax),
   ),
@@ -280,7 +282,7 @@ export const lessonProgressSchema = v.strictObject({
   secondsLeft: integerSchema,
   /** Whether the lecturer has started the countdown of this vote. */
   isCounting: v.boolean(),
-  /** How many people have answered in this round. `voters` counts them plus all other voters who are present. */
+  /** How many people have answered in this round. `voters` counts them plus all for whom the vote waits. */
   answered: integerSchema,
   voters: integerSchema,
   /** Three lists of players: those who have not acted yet, those for whom a bot acted, and those who are gone. */

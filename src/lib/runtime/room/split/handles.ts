@@ -35,6 +35,8 @@ export interface CoordinatorHandle {
   readonly drawable: readonly MemberId[];
   /** Loads the stored table and listens until the session's clock is closed. Call it before the session begins. */
   begin(): Promise<void>;
+  /** Deletes the results for a new workshop, whose people choose their groups again. Call it while the room is not split. */
+  forgetResults(): void;
   /** Re-forms a group with another founder, a new room and an empty store. Only facilitators may call it. */
   formAnew(number: number): void;
 }

@@ -107,7 +107,7 @@ export function commandRefusalOf(
   senderVersion: PresenterStatusVersion,
   context: LecturerCommandContext,
 ): CommandRefusal | null {
-  if (type === 'setByName') return null;
+  if (type === 'setOption') return null;
   if (senderVersion.commands !== context.version.commands) return 'stale';
   const isReturn = context.isSplit && (type === 'next' || type === 'back');
   if (context.isBusy && !isReturn) return 'busy';

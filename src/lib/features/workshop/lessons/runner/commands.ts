@@ -36,17 +36,24 @@ export type StepCommand = (typeof stepCommands)[number];
 export const isHarmlessStepCommand = (type: StepCommand): boolean =>
   type === 'back' || type === 'present' || type === 'showAgain';
 
+const optionsSchema = v.strictObject({ isScored: v.boolean(), isByName: v.boolean() });
+/** The lecturer's settings. They belong to the room, so they hold however a lesson is started. */
+export type WorkshopOptions = DeepReadonly<v.InferOutput<typeof optionsSchema>>;
+
 const commandSchema = v.variant('type', [
   v.strictObject({ type: v.picklist([...stepCommands, 'finish', 'leave']) }),
-  v.strictObject({ type: v.literal('setByName'), isByName: v.boolean() }),
+  v.strictObject({
+    type: v.literal('setOption'),
+    option: v.keyof(optionsSchema),
+    isOn: v.boolean(),
+  }),
   v.strictObject({
     type: v.literal('start'),
     choice: v.union([
       v.strictObject({ agenda: agendaSchema, index: integerSchema }),
       v.strictObject({ lesson: textSchema(64) }),
     ]),
-    isScored: v.boolean(),
-    isByName: v.boolean(),
+    /** The member who gets the first secret card; `null` for a random one. */
     holder: v.nullable(replicaIdSchema),
   }),
 ]);
@@ -100,6 +107,7 @@ const hallWriteSchema = v.strictObject({
 
 const presenterStatusSchema = v.strictObject({
   version: statusVersionSchema,
+  options: optionsSchema,
   /** `next` is the label of the `next` command. `nextRefusal` says why that command would be ignored now, if so. */
   next: textSchema(300),
   nextRefusal: refusalSchema,

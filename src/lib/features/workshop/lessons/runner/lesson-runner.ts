@@ -77,6 +77,8 @@ export interface LessonRunnerInput {
   readonly voters: ReadonlySet<MemberId>;
   /** Whether `voters` is complete. It may not be, for example just after a reload. */
   readonly areVotersKnown: boolean;
+  /** Only in a room: the people whom a vote waits for although they are not here. */
+  readonly missingVoters?: readonly MemberId[];
   /** Only in a room: whether an absent voter is still listed as a member or a guest. */
   readonly isKnown?: (id: MemberId) => boolean;
   readonly present: readonly MemberId[];
@@ -421,8 +423,8 @@ export class LessonRunner {
     const voteState = voteStateOf(this.run);
     if (!voteState || !isQuestionPhase(this.run)) return { answered: 0, missing: 0 };
     const answers = this.#box.ballots.answersIn(voteRoundOf(voteState));
-    let missing = 0;
-    for (const id of this.#getInput().voters) if (!answers.has(id)) missing++;
+    const { voters, missingVoters = [] } = this.#getInput();
+    const missing = [...voters, ...missingVoters].filter((id) => !answers.has(id)).length;
     return { answered: answers.size, missing };
   }
 

@@ -30,7 +30,7 @@ function recountedPoll(poll: Poll, ballots: Ballots): Poll {
   return { ...poll, answers };
 }
 
-const recountedRecord = (record: LessonRecord, ballots: Ballots): LessonRecord => ({
+export const recountedRecord = (record: LessonRecord, ballots: Ballots): LessonRecord => ({
   ...record,
   polls: record.polls.map((poll) => recountedPoll(poll, ballots)),
 });

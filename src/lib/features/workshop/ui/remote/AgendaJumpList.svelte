@@ -12,9 +12,8 @@
   const running = $derived(lessons.workshop?.run?.place?.index);
 
   function go(index: number) {
-    const { isScored = false, isByName = false } = lessons.workshop ?? {};
     const choice = { agenda, index };
-    void lessons.controls.dispatch({ type: 'start', choice, isScored, isByName, holder: null });
+    void lessons.controls.dispatch({ type: 'start', choice, holder: null });
   }
 </script>
 

@@ -1,31 +1,42 @@
 <script lang="ts">
   import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
+  import type { WorkshopResults } from '#features/workshop/in-room/earlier-workshops.ts';
+  import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
+  import type { WorkshopController } from '#features/workshop/in-room/workshop-controller.ts';
+  import OptionCheckbox from '#features/workshop/ui/lessons/room/OptionCheckbox.svelte';
   import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import SaveNowButton from '#ui/screens/saved-run/SaveNowButton.svelte';
   import { SaveRunTask } from '#ui/screens/saved-run/save-run-task.svelte.ts';
   import { numberedQuestions } from './csv.ts';
-  import { voterNameLookup, saveResultsCsv, saveWorkshop, type WorkshopResults } from './save.ts';
+  import { voterNameLookup, saveResultsCsv, saveWorkshop } from './save.ts';
 
   /** The dialog in which a facilitator downloads a workshop's results. It may be open on the wall, so it shows no votes. */
   interface Props {
     readonly handle: WorkshopRoom;
-    /** The results to save. They are read again at each button press. */
-    readonly results: WorkshopResults;
-    /** A reactive copy of `results.records`. */
+    readonly controller: WorkshopController;
+    readonly controls: LessonControls;
+    /** A reactive copy of `controller.records`. */
     readonly records: WorkshopResults['records'];
-    readonly isByName: boolean;
-    readonly onByName: (isByName: boolean) => void;
     readonly onClose: () => void;
   }
-  const { handle, results, records, isByName, onByName, onClose }: Props = $props();
+  const { handle, controller, controls, records: latest, onClose }: Props = $props();
+  const { earlierWorkshops } = $derived(controller);
+  /** The index of the earlier workshop whose results are chosen; `null` for the latest workshop. */
+  let earlier = $state<number | null>(null);
+  /** Reads the results at each press, because somebody may have voted or been removed meanwhile. */
+  const chosenResults = (): WorkshopResults =>
+    earlier === null ? controller : earlierWorkshops.resultsOf(earlier);
+  const records = $derived(earlier === null ? latest : chosenResults().records);
+  const timeFormat = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
   const questions = $derived(numberedQuestions(records));
   const announced = $derived(questions.filter((one) => one.isByName).length);
   const counted = (count: number): string => (count === 1 ? '1 question' : `${count} questions`);
   const saving = new SaveRunTask('Saved.');
 
   function saveFile() {
+    const results = chosenResults();
     const named = withMentionsResolved(results.records, voterNameLookup(handle, results.ballots));
     if (saving.isBusy) saving.cancel();
     else void saving.run((progress) => saveWorkshop(handle, named, progress));
@@ -33,6 +44,17 @@
 </script>
 
 <Sheet title="Results" {onClose}>
+  {#if earlierWorkshops.replacedAt.length > 0}
+    <label class="stack tight">
+      Workshop
+      <select bind:value={earlier}>
+        <option value={null}>The latest</option>
+        {#each earlierWorkshops.replacedAt as at, index (index)}
+          <option value={index} translate="no">{index + 1}: until {timeFormat.format(at)}</option>
+        {/each}
+      </select>
+    </label>
+  {/if}
   <section class="stack">
     <h3>By question</h3>
     <p class="soft">
@@ -45,7 +67,7 @@
     <button
       type="button"
       disabled={questions.length === 0}
-      onclick={() => saveResultsCsv(handle, results, 'question')}
+      onclick={() => saveResultsCsv(handle, chosenResults(), 'question')}
     >
       <Text value="Save by question (CSV)" />
     </button>
@@ -59,17 +81,15 @@
           : 'You get names only for questions that announce it on every screen. None has done so yet.'}
       />
     </p>
-    <label class="checkable">
-      <input
-        type="checkbox"
-        checked={isByName}
-        onchange={({ currentTarget }) => onByName(currentTarget.checked)}
-      />From the next question on, save answers by name, and tell everybody
-    </label>
+    <OptionCheckbox
+      {controls}
+      option="isByName"
+      label="From the next question on, save answers by name, and tell everybody"
+    />
     <button
       type="button"
       disabled={announced === 0}
-      onclick={() => saveResultsCsv(handle, results, 'person')}
+      onclick={() => saveResultsCsv(handle, chosenResults(), 'person')}
     >
       <Text value="Save by person (CSV)" />
     </button>
@@ -93,9 +113,5 @@
   button {
     justify-self: start;
     align-self: start;
-  }
-
-  input {
-    flex: none;
   }
 </style>

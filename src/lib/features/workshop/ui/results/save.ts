@@ -3,6 +3,8 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import type { LessonRecord } from '#features/workshop/lessons/messages.ts';
 import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
+import type { WorkshopResults } from '#features/workshop/in-room/earlier-workshops.ts';
+import { replacementNameOf } from '#features/workshop/in-room/kept-names.ts';
 import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
 import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
@@ -10,19 +12,16 @@ import { csvByPerson, csvByQuestion } from './csv.ts';
 import { renderScenes } from './render-scenes.ts';
 import { workshopPageHtml } from './workshop-page.ts';
 
-/** What a facilitator knows of a workshop. Texts have mentions in the place of names. */
-export interface WorkshopResults {
-  readonly records: readonly LessonRecord[];
-  readonly ballots: Ballots;
-}
-
 /** Looks up a voter's name. It falls back on the ballots for people who left before this tab's last reload. */
 export function voterNameLookup(
   { room, moderation }: WorkshopRoom,
   ballots: Ballots,
 ): (id: MemberId) => string {
   const { names } = ballots;
-  return (id) => moderation.names.get(id) ?? (names.get(id) || room.nameOf(id));
+  return (id) =>
+    moderation.names.get(id) ??
+    replacementNameOf(moderation, id) ??
+    (names.get(id) || room.nameOf(id));
 }
 
 export function saveResultsCsv(

@@ -3,11 +3,13 @@
   import type { MemberId } from '#protocols/shared/contract/ids.ts';
   import { isSame } from '#protocols/shared/kit/same.ts';
   import { builtInAgendas } from '#features/workshop/lessons/content/index.ts';
+  import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
   import { hasSecretCards } from '#features/workshop/lessons/lesson-run.ts';
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import {
@@ -20,6 +22,7 @@
   import { storedAgendas, type OpenedAgenda } from '../agendas/stored-agendas.ts';
   import LessonList from './LessonList.svelte';
   import OpenAgendaForm from './OpenAgendaForm.svelte';
+  import OptionCheckbox from '../room/OptionCheckbox.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 
   /** The inside of the sheet *Lessons*: agendas, and then single lessons. */
@@ -33,18 +36,18 @@
   const { lessons, members, first, onClose }: Props = $props();
   const id = $props.id();
   let isStarting = $state(false);
-  let isScored = $state(untrack(() => lessons.workshop?.isScored ?? false));
-  let isByName = $state(untrack(() => lessons.workshop?.isByName ?? false));
   /** The chosen lesson, while the facilitator decides who gets its card. */
   let dealing = $state.raw<Lesson | null>(null);
   let shown = $state.raw(untrack(() => first));
   let stored = $state.raw(storedAgendas());
+  /** The agenda that was last opened from a link or a file. It stays in the list. */
+  const draft = new SheetDraft('lessons', () => ({ foreign: [] as readonly OpenedAgenda[] }));
 
   const isChosen = ({ agenda }: OpenedAgenda): boolean => isSame(agenda, lessons.agenda);
   const isStarted = (opened: OpenedAgenda): boolean => lessons.isOn && isChosen(opened);
   const offered = $derived.by(() => {
     const built = [...builtInAgendas.values()].map((agenda) => ({ agenda, isForeign: false }));
-    const all: readonly OpenedAgenda[] = [...stored, ...built];
+    const all: readonly OpenedAgenda[] = [...draft.fields.foreign, ...stored, ...built];
     const started =
       lessons.agenda && (all.find(isChosen) ?? { agenda: lessons.agenda, isForeign: false });
     return started ? [started, ...all.filter((one) => one !== started)] : all;
@@ -52,8 +55,13 @@
 
   async function start(choice: LessonChoice, holder: MemberId | null = null) {
     isStarting = true;
-    await lessons.controls.dispatch({ type: 'start', choice, isScored, isByName, holder });
+    await lessons.controls.dispatch({ type: 'start', choice, holder });
     onClose();
+  }
+
+  function open(agenda: Agenda) {
+    shown = { agenda, isForeign: true };
+    draft.change({ foreign: [shown] });
   }
 
   /** Starts an agenda. If it is already running, untrusted or unfinished, shows its items first. */
@@ -82,10 +90,14 @@
   </div>
 {:else}
   <div class="options row wrap">
-    <label class="checkable"><input type="checkbox" bind:checked={isScored} />Keep a score</label>
-    <label class="checkable">
-      <input type="checkbox" bind:checked={isByName} />Save answers by name, and tell everybody
-    </label>
+    <OptionCheckbox controls={lessons.controls} option="isScored" label="Keep a score" />
+    <OptionCheckbox
+      controls={lessons.controls}
+      option="isByName"
+      label="Save answers by name{lessons.view
+        ? ' from the next question on'
+        : ''}, and tell everybody"
+    />
     {#if lessons.view && (lessons.isPresenter || lessons.controls.isRemote)}
       <button
         type="button"
@@ -137,7 +149,7 @@
       <span class="soft">in a new tab. It then appears here.</span>
     </p>
     <Disclosure title="Open a link or a file">
-      <OpenAgendaForm onOpen={(agenda) => (shown = { agenda, isForeign: true })} />
+      <OpenAgendaForm onOpen={open} />
     </Disclosure>
     <h3>One lesson</h3>
     <p class="soft">

@@ -9,7 +9,7 @@
   let isOpen = $state(false);
 </script>
 
-{#if controller && (workshop || records.length > 0)}
+{#if controller && (workshop || records.length > 0 || controller.workshop.began)}
   <button class="quiet" type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
     Results
   </button>
@@ -18,9 +18,8 @@
       <ResultsSheet
         handle={lessons.handle}
         {records}
-        results={controller}
-        isByName={workshop?.isByName ?? false}
-        onByName={(isByName) => void controls.dispatch({ type: 'setByName', isByName })}
+        {controller}
+        {controls}
         onClose={() => (isOpen = false)}
       />
     {/await}

@@ -1,0 +1,70 @@
+/** Keeps the results of a room's earlier workshops, such as a rehearsal, on a facilitator's disk. */
+import * as v from 'valibot';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
+import {
+  lessonRecordSchema,
+  type LessonRecord,
+  type Poll,
+} from '#features/workshop/lessons/messages.ts';
+import { Ballots, ballotsSchema } from '#features/workshop/lessons/votes/ballots.ts';
+import { recountedRecord } from '#features/workshop/lessons/votes/recount.ts';
+import type { DiskValue } from '#runtime/room/seats/member-storage.ts';
+import type { WorkshopRoom } from './workshop-room.ts';
+
+/** What a facilitator knows of a workshop. Texts have mentions in the place of names. */
+export interface WorkshopResults {
+  readonly records: readonly LessonRecord[];
+  readonly ballots: Ballots;
+}
+
+const storedSchema = v.array(
+  v.strictObject({
+    replacedAt: integerSchema,
+    records: v.array(lessonRecordSchema),
+    ballots: ballotsSchema,
+  }),
+);
+type StoredWorkshops = DeepReadonly<v.InferOutput<typeof storedSchema>>;
+
+export class EarlierWorkshops {
+  readonly #handle: WorkshopRoom;
+  readonly #stored: DiskValue<StoredWorkshops>;
+  readonly #loaded: Promise<unknown>;
+  #workshops: StoredWorkshops = [];
+
+  constructor(handle: WorkshopRoom) {
+    this.#handle = handle;
+    this.#stored = handle.room.storage.onDisk('earlier-workshops', storedSchema);
+    this.#loaded = this.#stored.load().then((stored) => (this.#workshops = stored ?? []));
+  }
+
+  /** When each workshop was replaced, in ms since 1970, oldest first. */
+  get replacedAt(): readonly number[] {
+    return this.#workshops.map(({ replacedAt }) => replacedAt);
+  }
+
+  /** The results of the workshop at `index`, without the votes of people who are removed now. */
+  resultsOf(index: number): WorkshopResults {
+    const workshop = this.#workshops[index];
+    const ballots = new Ballots(workshop?.ballots);
+    ballots.exclude((id) => this.#handle.moderation.isRemoved(id));
+    const records = workshop?.records.map((record) => recountedRecord(record, ballots)) ?? [];
+    return { records, ballots };
+  }
+
+  has({ turns: [turn] }: Poll): boolean {
+    const polls = this.#workshops.flatMap(({ records }) => records).flatMap((one) => one.polls);
+    return polls.some(({ turns }) => turns[0] === turn);
+  }
+
+  /** Copies the results at once, and resolves when they are written. */
+  async add({ records, ballots }: WorkshopResults): Promise<void> {
+    if (records.length === 0) return;
+    const replacedAt = this.#handle.room.clock.wallClock();
+    const workshop = { replacedAt, records, ballots: ballots.stored };
+    await this.#loaded;
+    this.#workshops = [...this.#workshops, workshop];
+    await this.#stored.save(this.#workshops);
+  }
+}

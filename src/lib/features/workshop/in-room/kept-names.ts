@@ -1,0 +1,16 @@
+/** A workshop keeps the names of players and voters who have left. A facilitator may hide such a name later. */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { Moderation } from '#runtime/room/moderation/moderation.ts';
+import { removedGuestName } from '#runtime/room/moderation/name-table.ts';
+import { randomNameFor } from '#runtime/room/moderation/random-names.ts';
+
+/** The name that replaces the one that `id` typed, also if this tab has never met `id`; `undefined` if none does. */
+export function replacementNameOf(
+  moderation: Pick<Moderation, 'names' | 'rules' | 'isRemoved'>,
+  id: MemberId,
+): string | undefined {
+  const { names, rules } = moderation;
+  if (moderation.isRemoved(id)) return removedGuestName;
+  if (rules.drawn !== null) return names.get(id) ?? randomNameFor(id, () => false, 0);
+  return rules.given.some((one) => one.id === id || one.was === id) ? names.get(id) : undefined;
+}

@@ -16,12 +16,14 @@ import {
   pressNext,
   questionOn,
   roomLessonsOf,
+  skipVote,
   slideOn,
   startLesson,
   tickOption,
   turnoutTextOn,
   waitForLessons,
   waitForNextButton,
+  waitForResult,
 } from './helpers/lessons.ts';
 import { sessionOf } from './helpers/screen.ts';
 import {
@@ -88,7 +90,9 @@ describe('a vote waits for a phone that needs 40 s to return', () => {
       await startLesson(room, wall, { agenda: quiz, index: 0 });
       await vote(ben);
       await room.pass(2_000);
-      cleo.device.sleep();
+      // The server keeps the socket of a sleeping guest for longer than this story.
+      if (way === 'hall') cleo.tab.close();
+      else cleo.device.sleep();
       if (when.includes('reload')) await reload(room, wall);
       await room.pass(40_000);
       expect([slideOn(wall)?.phase, turnoutTextOn(wall)]).toEqual(['ask', '1 of 2']);
@@ -161,7 +165,7 @@ test('a question that drops out of a full workshop stays in a copy of the result
     expect(earlierWorkshops.resultsOf(0).records[0]?.polls[0]?.answers[1]?.count).toBe(1);
   }, onePhone));
 
-test('[T6] the list of players loses the names of a renamed and of a removed person', () =>
+test('[T6] the list of players and the workshop’s file lose the names of a renamed and of a removed person', () =>
   inLobby(async (room, [wall, ben, cleo]) => {
     const playersOn = (one: Person) =>
       roomLessonsOf(one)
@@ -170,8 +174,15 @@ test('[T6] the list of players loses the names of a renamed and of a removed per
     await becomeWall(room);
     await startLesson(room, wall, twoAreLeftLesson);
     await expectOnScreens(room, [wall], playersOn, ['Ben', 'Cleo']);
+    await skipVote(room, wall);
+    await pressNext(room, wall, 'Let a bot do it');
+    await waitForResult(room, wall, 0);
     await giveLecturerCommand(room, wall, { type: 'finish' });
-    void room.facilitatorActions.rename(sessionOf(ben).id, 'Benno');
+    const savedBy = (one: Person) => JSON.stringify(roomLessonsOf(one).pastWithScenes);
+    expect(savedBy(wall)).toMatch(/Ben.*Cleo|Cleo.*Ben/);
+    void room.facilitatorActions.rename(sessionOf(ben).id, 'Adam');
     void room.facilitatorActions.remove(sessionOf(cleo).id);
-    await expectOnScreens(room, [wall, ben], playersOn, ['Benno', 'Removed guest']);
+    await expectOnScreens(room, [wall, ben], playersOn, ['Adam', 'Removed guest']);
+    await reload(room, wall);
+    for (const one of [wall, ben]) expect(savedBy(one)).not.toMatch(/Ben|Cleo/);
   }));

@@ -34,7 +34,7 @@
   const draft = new SheetDraft(
     'two-words',
     () => first,
-    () => liar.others.map(({ place }) => place),
+    () => [lie.id, liar.others.map(({ place, name }) => [place, name])],
   );
   const { typed, victims } = $derived(draft.fields);
   let isTyping = $state(false);

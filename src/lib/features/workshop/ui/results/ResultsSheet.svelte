@@ -46,7 +46,7 @@
 <Sheet title="Results" {onClose}>
   {#if earlierWorkshops.replacedAt.length > 0}
     <label class="stack tight">
-      Workshop
+      <Text value="Workshop" />
       <select bind:value={earlier}>
         <option value={null}>The latest</option>
         {#each earlierWorkshops.replacedAt as at, index (index)}

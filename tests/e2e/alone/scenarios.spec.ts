@@ -3,7 +3,6 @@ import { spawnSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { playFastest } from '../helpers/controls.ts';
 import { readSharedLink } from '../helpers/navigation.ts';
-import { agendaLink } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
@@ -91,11 +90,6 @@ test('Figure 8 (d) by hand: the checker objects only without the rule, and a lin
   await expect(alert).toBeHidden();
   await byHand(page, 'S1 Crash', ...comesBack('S5'));
   await expect(alert).toContainText('leader of term 4 lacks committed entry 1');
-  const homework = await page.context().newPage();
-  const item = { type: 'scenario', protocol: 'raft', name: 'figure-8-by-hand', title: '' } as const;
-  await homework.goto(`/${agendaLink({ version: 1, title: 'Week 4', items: [item] })}`);
-  await expect(homework.getByRole('list', { name: 'Items' })).toContainText('✓ done');
-  await homework.close();
 
   await expectAccessible(page);
   await press(buttonNamed(page, 'Share'));

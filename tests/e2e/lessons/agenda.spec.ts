@@ -156,7 +156,10 @@ test('a wall shows each kind of own item', async ({ page: wall }) => {
   await expect(wall.getByRole('dialog').getByRole('textbox')).toHaveValue('Crash two');
   await tap(wall, 'Close');
   await pressNext(wall, 'Start the agenda');
-  await expect(main(wall)).toContainText('can save your answer with your name');
+  await expect(main(wall)).toContainText(question.question);
+  await pressInSlideMenu(wall, 'Results');
+  await expect(wall.getByLabel('save answers by name')).toBeChecked();
+  await tap(wall, 'Close');
   await pressInSlideMenu(wall, 'Close the vote');
   await pressNext(wall, 'Go on');
   await expect(now(wall)).toContainText('The right answer is B: Drei {A}');

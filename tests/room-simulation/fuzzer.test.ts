@@ -7,7 +7,7 @@ import { MemberReplicaControls } from '#runtime/room/member-replica-controls.ts'
 import { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { present } from '../setup/present.ts';
 import { isFullSize, bySuiteSize } from '../setup/suite-size.ts';
-import { experimentActionNames, fuzzActionNames } from './fuzzer/acts/index.ts';
+import { experimentActionNames, fuzzActionNames, rudeActionNames } from './fuzzer/acts/index.ts';
 import { fuzzStepsOfSeed, parseFuzzPlan, protocolOfSeed, formatFuzzPlan } from './fuzzer/plan.ts';
 import { playFuzzPlan, playFuzzSeed } from './fuzzer/play-plan.ts';
 import { scriptSetupOfSeed, seedHasScript } from './fuzzer/script/script-setup.ts';
@@ -27,6 +27,16 @@ test.each(bySuiteSize({ quick: [7], full: [2, 7], release: [2, 7, 9, 11] }))(
     expect(happened).toHaveLength(16);
   },
 );
+
+test('all screens agree on what a removed writer has left, whenever they came', async () => {
+  const plan = parseFuzzPlan(
+    '1 raft wifi; Ana, Ben, Cleo; write rudely 1 0 300, write rudely 2 0 300, append to the chat 2 0 300, ' +
+      'append to the chat 1 0 1000, quote a rude entry 1 1 300, quote a rude entry 1 2 300, ' +
+      'new epoch 0 0 3000, remove a writer 0 0 300, reload 0 0 1000, latecomer 0 0 1000',
+  );
+  const run = await playFuzzPlan({ ...plan, isUnsaved: true });
+  expect([run.failure, run.plan.steps.length]).toEqual([null, 10]);
+});
 
 const withScript = (ending: string) =>
   parseFuzzPlan(
@@ -68,7 +78,9 @@ test('the seeds draw every act', () => {
     const steps = fuzzStepsOfSeed(seed, seedHasScript(seed) ? scriptSetupOfSeed(seed, 3) : null);
     return Array.from({ length: 16 }, () => steps.next().value.act);
   });
-  expect(new Set(drawn.flat())).toEqual(new Set([...fuzzActionNames, ...experimentActionNames]));
+  expect(new Set(drawn.flat())).toEqual(
+    new Set([...fuzzActionNames, ...experimentActionNames, ...rudeActionNames]),
+  );
 });
 
 test('the printed plan of a seed plays the same run again, and another seed plays another', async () => {

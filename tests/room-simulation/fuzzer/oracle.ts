@@ -15,6 +15,7 @@ import { CoreHistories } from './groups/core-histories.ts';
 import { nameOnBoard } from './groups/true-group.ts';
 import type { Script } from './script/script.ts';
 import { checkFiles } from './student-files.ts';
+import { RudeTexts } from './rude-texts.ts';
 import { WriteLedger } from './write-ledger.ts';
 import type { UnfitState } from './true-cluster.ts';
 
@@ -44,6 +45,7 @@ export class FuzzOracle {
   /** `null` in a room without one, and before its lobby. */
   script: Script | null = null;
   readonly writes: WriteLedger;
+  readonly rude: RudeTexts;
   /** The pictures of groups that were compared with the truth. */
   readonly truePictures: GroupPicture[] = [];
   /** Of the groups, in an experiment and once somebody has chosen to lie. */
@@ -66,6 +68,7 @@ export class FuzzOracle {
   constructor(room: SimulatedRoom) {
     this.#room = room;
     this.writes = new WriteLedger(room);
+    this.rude = new RudeTexts(room);
   }
 
   get isHarmed(): boolean {

@@ -19,6 +19,7 @@ import {
   fuzzActionNames,
   fuzzActions,
   groupActionNames,
+  rudeActionNames,
   scriptActionNames,
   type FuzzActionName,
 } from './acts/index.ts';
@@ -283,6 +284,19 @@ const actsDuringExperiment: readonly FuzzActionName[] = [
   'latecomer',
 ];
 
+/** Of the seeds without groups, these have rude people. */
+const seedIsRude = (seed: number): boolean => new SeededRandom(seed, 'is rude').chance(400);
+
+const rudeOpening: readonly FuzzActionName[] = [
+  'write rudely',
+  'append to the chat',
+  'write rudely',
+  'append to the chat',
+  'quote a rude entry',
+];
+/** After these, screens know different writers. */
+const actsBesideRudeness: readonly FuzzActionName[] = ['new epoch', 'reload', 'latecomer'];
+
 /** What a room with groups does between its opening and its split. */
 function actsBeforeSplit(random: SeededRandom, opening: readonly FuzzActionName[]) {
   const perMille = [
@@ -350,6 +364,11 @@ export function* fuzzStepsOfSeed(
         yield stepOf(random.pick(actsDuringExperiment));
       yield stepOf('wait for the groups');
     }
+  }
+  if (!hasGroups && seedIsRude(seed)) {
+    for (const act of rudeOpening) yield stepOf(act);
+    yield stepOf(random.pick(['hide a text', 'remove a writer', 'remove a writer']));
+    bag.push(...asTheme([...rudeActionNames, ...actsBesideRudeness]));
   }
   for (;;) yield stepOf(random.pick(bag));
 }

@@ -87,6 +87,9 @@ export class RecoveryCheck {
       this.#deadlines.agreeMs,
       () => this.#differs() ?? this.#faultLeft(),
     );
+    await this.#expect('hidden text', this.#deadlines.agreeMs, () =>
+      this.#oracle.rude.problemOn(this.#admitted),
+    );
     await this.#expect('lost write', this.#deadlines.agreeMs, () => this.#lostWrites());
     const verdict = await this.#judgeHistory();
     this.#oracle.checkSafety();

@@ -1,6 +1,5 @@
 /** Snapshots of screens: what all screens of a room must agree on, as texts. */
 import { storeReportEntriesMax } from '#runtime/room/messages.ts';
-import { hiddenTextPlaceholder } from '#ui/cluster/model/untrusted/text-filter.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';
 
 export interface ScreenSnapshot {
@@ -62,10 +61,7 @@ export function describeDifference(
   ],
 ): string | null {
   for (const part of parts) {
-    // After a removal, a screen hides each text whose writer it does not know. A late screen knows fewer writers.
-    const [first, ...others] = screens.filter(
-      ([, picture]) => !picture?.[part].includes(hiddenTextPlaceholder),
-    );
+    const [first, ...others] = screens;
     const other = others.find(([, picture]) => picture?.[part] !== first?.[1]?.[part]);
     if (!other || !first) continue;
     return `${part}: ${[first, other].map(([name, picture]) => `${name} sees “${picture?.[part]}”`).join('; ')}`;

@@ -154,7 +154,7 @@ test('[V2] bots without screens find the fork that two of them have made', () =>
     { protocol: 'pbft', people: plainDevices(1), bots: 4 },
   ));
 
-test('[T6] bots without screens tell a latecomer who wrote a value in an earlier epoch', () =>
+test('[T6] after a removal, a watcher of bots alone sees a value of an earlier epoch', () =>
   inRoom(
     async (room, [ana, ben]) => {
       await writeKey(room, ben, 'signed');
@@ -162,7 +162,11 @@ test('[T6] bots without screens tell a latecomer who wrote a value in an earlier
       await expectOnScreens(room, room.people, epochOn, 2);
       const cleo = room.invite();
       await expectOnScreens(room, [cleo], storeKeysOn, ['signed']);
-      expect(sessionOf(cleo).moderation.writers.of('signed', new Set())).toEqual([ben.memberId]);
+      const dan = room.invite();
+      await expectOnScreens(room, [dan], storeKeysOn, ['signed']);
+      void room.facilitatorActions.remove(sessionOf(dan).id);
+      await room.pass(3_000);
+      expect(storeKeysOn(cleo)).toEqual(['signed']);
     },
     { people: plainDevices(2), bots: 3 },
   ));

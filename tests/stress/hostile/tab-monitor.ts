@@ -38,10 +38,10 @@ export function fingerprintOf({ type, body }: Pick<ClassifiedSection, 'type' | '
   return `${type} ${hash}`;
 }
 
-/** A digest. It leaves out `proxies` and the count of changes: the facilitator's tab signs anew when it writes for the hall. */
+/** A digest. It leaves out `proxies`, `reviews` and the count of changes: the facilitator's tab signs those by itself. */
 function ordersOf({ policy, roomConfig }: RoomSession): string {
   if (!policy || !roomConfig) return 'none';
-  const moderation = { ...roomConfig.moderation, proxies: [] };
+  const moderation = { ...roomConfig.moderation, proxies: [], reviews: [] };
   const settings = { ...roomConfig, moderation, changes: [] };
   return sha256Hex(canonicalJson([policy.signerKey, policy.delegation, policy.door, settings]));
 }

@@ -7,11 +7,19 @@ import * as v from 'valibot';
 
 /**
  * - `key`, `value`: a part of a command. Its author is the nearest {@link markAsWriter} around it, or is unknown.
+ * - `quoted key`, `quoted value`: a part of a command that somebody else may have written, such as the key of a `get`.
  * - `result`: a value that was read from the store. Several people may have written it.
  * - `words`: a text of the replica that reports it, such as the name of a message.
  * - `unknown`: a string from any place in a message. It may be a word of the protocol, a key or a value.
  */
-export type UntrustedTextKind = 'key' | 'value' | 'result' | 'words' | 'unknown';
+export type UntrustedTextKind =
+  | 'key'
+  | 'value'
+  | 'quoted key'
+  | 'quoted value'
+  | 'result'
+  | 'words'
+  | 'unknown';
 
 type SchemaMark = UntrustedTextKind | 'writer';
 

@@ -180,9 +180,9 @@ export const commandSchema = v.variant(
     v.strictObject({
       op: v.literal(op),
       ...Object.fromEntries(
-        fieldsOf(op).map(({ name, kind, schema }) => [
+        fieldsOf(op).map(({ name, kind, isQuote, schema }) => [
           name,
-          kind === 'member' ? schema : untrustedText(kind, schema),
+          kind === 'member' ? schema : untrustedText(isQuote ? `quoted ${kind}` : kind, schema),
         ]),
       ),
     }),

@@ -67,6 +67,8 @@ type TextKind = 'key' | 'value';
 export interface CommandField<T = unknown> {
   /** The kind of data in this field. A command may read and write only the keys that its fields name. */
   readonly kind: TextKind | 'member';
+  /** Set if the command may only repeat this text of somebody else. Its sender is then not the text's writer (T6). */
+  readonly isQuote?: true;
   readonly schema: v.GenericSchema<unknown, T>;
   readonly codec: Codec<T>;
   /** The label of its input in the form. */
@@ -90,6 +92,8 @@ export const keyField: CommandField<string> = {
   fromText: (text) => text.trim(),
 };
 
+const quotedKeyField: CommandField<string> = { ...keyField, isQuote: true };
+
 export const valueField: CommandField<string> = {
   kind: 'value',
   schema: v.pipe(v.string(), v.maxLength(limits.valueCharactersMax), unicodeCheck),
@@ -101,6 +105,7 @@ export const valueField: CommandField<string> = {
 /** The value that a `cas` expects. `null` means that the key must be absent. */
 const oldValueField: CommandField<string | null> = {
   kind: 'value',
+  isQuote: true,
   schema: v.nullable(valueField.schema),
   codec: nullableCodec(textCodec),
   label: 'Old value (empty: no key)',
@@ -186,7 +191,7 @@ const commandSpecs: CommandSpecs = {
     successText: () => '',
   },
   get: {
-    fields: { key: keyField },
+    fields: { key: quotedKeyField },
     syntax: 'get {key}',
     short: 'get {key}',
     long: 'get {key}',
@@ -196,7 +201,7 @@ const commandSpecs: CommandSpecs = {
   },
   cas: {
     fields: {
-      key: keyField,
+      key: quotedKeyField,
       expected: oldValueField,
       value: { ...valueField, placeholder: 'new' },
     },
@@ -212,7 +217,7 @@ const commandSpecs: CommandSpecs = {
     successText: () => 'swapped',
   },
   delete: {
-    fields: { key: keyField },
+    fields: { key: quotedKeyField },
     syntax: 'delete {key}',
     short: 'delete {key}',
     long: 'delete {key}',
@@ -228,7 +233,10 @@ const commandSpecs: CommandSpecs = {
     long: 'stop, and hand over to {successor}',
   },
   append: {
-    fields: { key: keyField, value: { ...valueField, label: 'Text to add', placeholder: 'text' } },
+    fields: {
+      key: quotedKeyField,
+      value: { ...valueField, label: 'Text to add', placeholder: 'text' },
+    },
     syntax: 'append {key} = {value}',
     short: 'append {key}={value}',
     long: 'append {key} = {value}',

@@ -156,7 +156,7 @@
     setInspecting: screen.setInspecting.bind(screen),
     closeLie: () => screen.closeLie(),
     setSuggestionsClosed: (isClosed) => screen.setSuggestionsClosed(isClosed),
-    saveTranscript: () => void saveTranscript(screen.session),
+    saveTranscript: () => saveTranscript(screen),
     findStep: createStepFinder(screen.session),
     giveSample: (seats) => screen.session.files.giveSample(seats),
     // A bot's screen has not seen the run from its start, so the record is the person's.

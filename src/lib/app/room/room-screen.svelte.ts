@@ -59,7 +59,6 @@ import {
 } from '#ui/cluster/model/untrusted/text-filter.ts';
 import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
-import { missingHiddenFingerprints } from '#ui/cluster/model/untrusted/hideable-texts.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { messagesSentIn } from '#runtime/cluster/cluster-model.ts';
@@ -134,7 +133,6 @@ export class RoomScreen {
     const { moderation } = this.session;
     this.#filter = createTextFilter(moderation);
     this.#tagging = new UntrustedTextTagger(moderation);
-    moderation.writers.load(this.#platform.tabStorage, this.#writersKey);
     this.seater = new Seater(this.session, this.facilitatorActions);
     this.#stop.push(this.session.listen((event) => this.#onSessionEvent(event)));
     const tab = new TabStatusTracker(handle, (status) => (this.tabStatus = status));
@@ -288,12 +286,6 @@ export class RoomScreen {
       case 'epoch':
         this.#measurements.begin(event.run.setting);
         this.#slowWrite.end();
-        this.session.moderation.writers.save(
-          this.#platform.tabStorage,
-          this.#writersKey,
-          this.session.id,
-        );
-        this.#keepPartsHidden();
         break;
       case 'linkSet':
         return this.#onLinkSet(event.fault);
@@ -312,13 +304,6 @@ export class RoomScreen {
         return;
     }
     this.redraw.soon();
-  }
-
-  /** Hides each value that contains a moderated part. A new epoch forgets the parts, so new tabs would show it. */
-  #keepPartsHidden(): void {
-    if (!this.session.isFacilitator) return;
-    const missing = missingHiddenFingerprints(this.session.moderation);
-    if (missing.length > 0) void this.facilitatorActions.hide(missing, true);
   }
 
   /** A bot's screen opens in the middle of an epoch. The other replicas answer its request with their states. */
@@ -460,9 +445,5 @@ export class RoomScreen {
 
   get #ownFaults(): readonly LinkFault[] {
     return this.cluster.presenter?.state.seats[this.session.id]?.settings.faults ?? [];
-  }
-
-  get #writersKey(): string {
-    return `synod-writers/${this.session.code}/${this.session.id}`;
   }
 }

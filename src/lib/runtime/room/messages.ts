@@ -250,8 +250,19 @@ export type MachineReport = v.InferOutput<typeof machineReportSchema>;
 
 /** The maximum number of store entries in one report to a watcher. */
 export const storeReportEntriesMax = 48;
-/** The maximum number of value parts in one store report: enough for one value written character by character. */
-export const storeReportPartsMax = 256;
+/** The maximum number of appending members in one store report, over all its entries. */
+export const storeReportAppendersMax = 256;
+
+const entryWritersSchema = v.strictObject({
+  key: v.pipe(v.array(replicaIdSchema), v.maxLength(2)),
+  value: v.nullable(replicaIdSchema),
+  extension: v.exactOptional(
+    v.strictObject({
+      from: integerSchema,
+      by: v.pipe(v.array(replicaIdSchema), v.maxLength(storeReportAppendersMax)),
+    }),
+  ),
+});
 
 /** The store of a voter's replica, for members without a copy. It is sent with the trace. */
 export const storeReportSchema = v.strictObject({
@@ -263,18 +274,11 @@ export const storeReportSchema = v.strictObject({
     ),
     v.maxLength(storeReportEntriesMax),
   ),
-  writers: v.pipe(v.array(v.nullable(replicaIdSchema)), v.maxLength(storeReportEntriesMax)),
-  parts: v.exactOptional(
-    v.pipe(
-      v.array(
-        v.pipe(
-          v.array(v.strictTuple([integerSchema, v.nullable(replicaIdSchema)])),
-          v.maxLength(storeReportPartsMax),
-        ),
-      ),
-      v.maxLength(storeReportEntriesMax),
-      // Allow one extra part per entry: a value whose parts did not fit is still reported as a single part.
-      v.check((all) => all.flat().length <= storeReportPartsMax + storeReportEntriesMax),
+  writers: v.pipe(
+    v.array(entryWritersSchema),
+    v.maxLength(storeReportEntriesMax),
+    v.check(
+      (all) => all.flatMap((one) => one.extension?.by ?? []).length <= storeReportAppendersMax,
     ),
   ),
   total: integerSchema,

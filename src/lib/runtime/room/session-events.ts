@@ -6,7 +6,7 @@ import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
-import type { ValuePart } from '#runtime/tab/worker-messages.ts';
+import type { EntryWriters } from '#runtime/tab/worker-messages.ts';
 import type { ProvedFork } from './accountability/evidence-archive.ts';
 import type { RoomConfigUpdate } from './config/config-store.ts';
 import type { ReplicaControlsEvent } from './member-replica-controls.ts';
@@ -36,9 +36,7 @@ export type SessionEvent =
       readonly from: ReplicaId;
       readonly entries: readonly (readonly [key: string, value: string])[];
       /** Who wrote each of `entries`, as far as `from` knows. */
-      readonly writers: readonly (MemberId | null)[];
-      /** For each of `entries` the parts of its value; none if its writer wrote all of it. */
-      readonly parts?: readonly (readonly ValuePart[])[];
+      readonly writers: readonly EntryWriters[];
       readonly total: number;
     }
   | ReplicaControlsEvent

@@ -467,7 +467,8 @@ export class RoomSession implements RoomHandle {
         this.relays.reported(from, message);
         return this.#emit({ type: 'machine', from, report: message });
       case 'store':
-        if (!run.seated) this.#emit({ ...message, from });
+        if (run.seated) this.moderation.writers.noteStore(message, from);
+        else this.#emit({ ...message, from });
     }
   }
 

@@ -33,6 +33,7 @@ export class StatusReporter {
   readonly #faults = new MemberMap<FaultsMessage>();
   #store: { readonly run: EpochRun; readonly update: Store } | null = null;
   #storeDueAt = 0;
+  #writersDueAt = 0;
   #lastBatch: TraceBatch<unknown> | null = null;
 
   /** @param emit notifies this tab's own screen */
@@ -105,10 +106,10 @@ export class StatusReporter {
 
   /** Sends the replica's state to a screen that has just opened. A crashed or frozen replica would publish no batch. */
   sendSnapshot(to: MemberId): void {
-    const { run, relays, moderation } = this.#session;
+    const { run, relays } = this.#session;
     if (!run || !this.#isPublic) return;
     const store = run.membership.members.includes(to) ? null : this.#currentStore();
-    const storeReport = store && buildStoreReport(run, store, moderation);
+    const storeReport = store && buildStoreReport(run, store);
     const messages = [this.#summaryBatch(), this.#currentReport(), storeReport];
     relays.messenger.send(to, messages.filter((one) => one !== null).map(encodeSection));
   }
@@ -139,6 +140,20 @@ export class StatusReporter {
     else this.reportChange();
     const isDue = clock.now() >= this.#storeDueAt;
     if (isDue && machine?.condition === 'running') this.#reportStore();
+    if (machine?.condition === 'running') this.#reportWriters();
+  }
+
+  /** After a removal, a facilitator must know who wrote what. Its own replica does not, if it took a snapshot of another. */
+  #reportWriters(): void {
+    const { id, run, relays, moderation, facilitators, clock } = this.#session;
+    const store = this.#currentStore();
+    if (!run || !store || !this.#isPublic || !moderation.rules.hasRemoved) return;
+    if (clock.now() < this.#writersDueAt) return;
+    this.#writersDueAt = clock.now() + storeRepeatMs;
+    for (const to of facilitators) {
+      if (to !== id && run.membership.members.includes(to))
+        relays.messenger.send(to, [encodeSection(buildStoreReport(run, store))]);
+    }
   }
 
   get #isPublic(): boolean {
@@ -165,11 +180,11 @@ export class StatusReporter {
   }
 
   #reportStore(): void {
-    const { id, run, relays, moderation, clock } = this.#session;
+    const { id, run, relays, clock } = this.#session;
     const update = this.#currentStore();
     if (!run || !update) return;
     this.#storeDueAt = clock.now() + storeRepeatMs;
     this.#emit({ ...update, from: id });
-    relays.reportStore(() => encodeSection(buildStoreReport(run, update, moderation)));
+    relays.reportStore(() => encodeSection(buildStoreReport(run, update)));
   }
 }

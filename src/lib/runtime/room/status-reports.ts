@@ -1,21 +1,19 @@
 /** What a page reports about its machine and its store, besides the trace of its replica. */
 import { limits } from '#protocols/shared/contract/limits.ts';
-import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSettings } from '#runtime/controls/actions.ts';
 import { isLinkFaulty, type LinkFault } from '#runtime/controls/link-fault.ts';
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
-import type { FromReplicaWorker, ValuePart } from '#runtime/tab/worker-messages.ts';
+import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import {
   storeReportEntriesMax,
   type MachineReport,
   type StoreReport,
   type TabLagReport,
-  storeReportPartsMax,
+  storeReportAppendersMax,
 } from './messages.ts';
-import type { Moderation } from './moderation/moderation.ts';
-import { truncateText, indexedTextCharactersMax } from './moderation/writer-index.ts';
+import { truncateText } from './moderation/writer-index.ts';
 
 /** Pause between a tab's reports about its machine, in ms. After three missing reports its seat counts as stale. */
 export const reportIntervalMs = 1_000;
@@ -85,41 +83,24 @@ export function declaredFaults({ membership }: EpochRun, mesh: FaultyMesh): read
   return membership.members.map((peer) => mesh.faultOf(peer)).filter(isLinkFaulty);
 }
 
-/**
- * Reports the store's first entries, for members without a copy. Long values are truncated. `moderation` supplies
- * writers from earlier epochs.
- */
+/** Reports the store's first entries, for members without a copy. Long values are truncated. */
 export function buildStoreReport(
   run: EpochRun,
-  { entries, writers, parts, total }: Extract<FromReplicaWorker, { type: 'store' }>,
-  moderation: Moderation,
+  { entries, writers, total }: Extract<FromReplicaWorker, { type: 'store' }>,
 ): StoreReport {
-  const shown = entries.slice(0, storeReportEntriesMax);
+  let room = storeReportAppendersMax;
   return {
     type: 'store',
     cluster: run.setting.cluster,
-    entries: shown.map(([key, value]) => [key, truncateText(value)]),
-    writers: shown.map((entry, i) => writers[i] ?? moderation.writerOf(entry)),
-    parts: reportedParts(shown.map((_, i) => parts[i] ?? [])),
+    entries: entries
+      .slice(0, storeReportEntriesMax)
+      .map(([key, value]) => [key, truncateText(value)]),
+    writers: writers.slice(0, storeReportEntriesMax).map(({ key: [...key], value, extension }) => {
+      if (!extension) return { key, value };
+      if (extension.by.length > room) return { key, value: null };
+      room -= extension.by.length;
+      return { key, value, extension: { from: extension.from, by: [...extension.by] } };
+    }),
     total,
   };
-}
-
-/**
- * Selects, for each value, the parts that begin within its reported prefix. A value whose parts would exceed the
- * report's limit is reported as one part without a writer.
- */
-function reportedParts(all: readonly (readonly ValuePart[])[]): [number, MemberId | null][][] {
-  let room = storeReportPartsMax;
-  return all.map((parts) => {
-    const kept: [number, MemberId | null][] = [];
-    let start = 0;
-    for (const [characters, writer] of parts) {
-      if (start < indexedTextCharactersMax) kept.push([characters, writer]);
-      start += characters;
-    }
-    if (kept.length > room) return [[indexedTextCharactersMax, null]];
-    room -= kept.length;
-    return kept;
-  });
 }

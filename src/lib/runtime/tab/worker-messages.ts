@@ -240,10 +240,8 @@ export type FromReplicaWorker =
   | {
       readonly type: 'store';
       readonly entries: readonly (readonly [key: string, value: string])[];
-      /** Who wrote each of `entries` last; `null` if the entry came with a snapshot. */
-      readonly writers: readonly (MemberId | null)[];
-      /** Says who wrote which part of each value in `entries`, in order. Empty if the last writer wrote the whole value. */
-      readonly parts: readonly (readonly ValuePart[])[];
+      /** Who wrote each of `entries`. */
+      readonly writers: readonly EntryWriters[];
       readonly total: number;
       /**
        * Whether the replica has refused a request since its start because unknown clients had used up their quota
@@ -356,8 +354,22 @@ export interface ClientLoadReport {
 export type ClientToReplicaMessage = readonly ClientMessage[];
 export type ReplicaToClientMessage = readonly AddressedReply[];
 
-/** A part of a value: its length in characters, and who wrote it; `null` if that is unknown. */
-export type ValuePart = readonly [characters: number, writer: MemberId | null];
+/** Who wrote an entry of the store. A replica does not know that of an entry from a snapshot or an earlier epoch. */
+export interface EntryWriters {
+  /** The first and the last member that created the key, or put a value to it. */
+  readonly key: readonly MemberId[];
+  /** The member whose command replaced the value last; `null` if that is unknown. */
+  readonly value: MemberId | null;
+  readonly extension?: ValueExtension;
+}
+
+/** A value begins with an earlier value of its key. */
+export interface ValueExtension {
+  /** The length of the earlier value. */
+  readonly from: number;
+  /** The members who appended the rest. Empty if the value came whole, so that it may also have been typed anew. */
+  readonly by: readonly MemberId[];
+}
 
 /** Lists the buffers that `postMessage` transfers to the page without copying. The worker cannot use them afterwards. */
 export function transferablesOf(message: FromReplicaWorker): Transferable[] {

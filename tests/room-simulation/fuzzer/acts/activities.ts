@@ -14,7 +14,7 @@ const goingThroughMs = 12_000;
 const lessonCommands = ['next', 'next', 'next', 'skip', 'back', 'playAgain', 'leave'] as const;
 
 /** Somebody in the hall who looks at the screen. */
-function inHall(
+export function inHall(
   weight: number,
   press: (guest: Guest, context: FuzzActionContext) => unknown,
 ): FuzzAction {

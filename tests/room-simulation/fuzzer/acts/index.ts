@@ -12,6 +12,7 @@ import { dockFuzzActions } from './dock.ts';
 import { experimentFuzzActions } from './experiments.ts';
 import { facilitatorFuzzActions } from './facilitator.ts';
 import { groupFuzzActions } from './groups.ts';
+import { rudeFuzzActions } from './rudeness.ts';
 import { scriptFuzzActions } from './script.ts';
 
 const drawn = {
@@ -40,6 +41,7 @@ const all = {
   ...dockFuzzActions,
   ...demoGuestFuzzActions,
   ...experimentFuzzActions,
+  ...rudeFuzzActions,
 };
 
 export type FuzzActionName = keyof typeof all;
@@ -49,5 +51,7 @@ export const fuzzActionNames = Object.keys(drawn) as FuzzActionName[];
 export const groupActionNames = Object.keys(groupFuzzActions) as FuzzActionName[];
 /** Those that only some rooms with groups have. */
 export const experimentActionNames = Object.keys(experimentFuzzActions) as FuzzActionName[];
+/** Those that only a rude room has. */
+export const rudeActionNames = Object.keys(rudeFuzzActions) as FuzzActionName[];
 /** Those that only a room with a script has. */
 export const scriptActionNames = Object.keys(scriptFuzzActions) as FuzzActionName[];

@@ -228,7 +228,7 @@ function forgeTraces(forger: Person): void {
   );
   const messages = [
     ['room', { type: 'seats', cluster, latest: { configuration, term: huge, index: huge } }],
-    ['trace', { type: 'store', cluster, entries: [['tea', 'RUDE']], writers: [null], total: 1 }],
+    ['trace', { type: 'store', cluster, entries: [['tea', 'RUDE']], writers: [], total: 1 }],
     ['trace', { ...batch, heard }],
     ['trace', { ...batch, heard }],
     ['trace', batch],

@@ -71,8 +71,7 @@ test('[T6] no screen keeps the name or the values of a removed guest', () =>
       await expectTrace(room, [ana, ben], 'RUDE NAME');
       void room.facilitatorActions.remove(sessionOf(eve).id);
       await expectNoTrace(room, [ana, ben], 'RUDE|OOPS');
-      for (const viewer of [ana, ben])
-        expect(storeOn(viewer)).toMatchObject({ dinner: 'stew', chat: '(hidden) hello' });
+      for (const viewer of [ana, ben]) expect(storeOn(viewer)).toMatchObject({ dinner: 'stew' });
 
       await startNextEpoch(room);
       ben.tab.reload();
@@ -186,5 +185,5 @@ test('[T6] no face shows the beginning of a long hidden part', () =>
     await room.pass(3_000);
     const facesOn = (viewer: Person) =>
       viewOf(viewer).seats.map(({ summary }) => summary?.lastWrite?.value);
-    await expectOnScreens(room, room.people, facesOn, Array(3).fill('hello(hidden)'));
+    await expectOnScreens(room, room.people, facesOn, Array(3).fill('(hidden)'));
   }));

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { type Command, commandOps, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
-import { storeReportPartsMax, storeReportSchema } from '#runtime/room/messages.ts';
+import { storeReportAppendersMax, storeReportSchema } from '#runtime/room/messages.ts';
 import { buildStoreReport } from '#runtime/room/status-reports.ts';
 import { StorePublisher } from '#runtime/tab/replica/store-publisher.ts';
 import { Service } from '#protocols/shared/contract/service/service.ts';
@@ -30,9 +30,9 @@ import { type MemberId, clientId } from '#protocols/shared/contract/ids.ts';
 import {
   hideTexts,
   renameMember,
+  textFingerprintOf,
   unhideTexts,
 } from '#runtime/room/moderation/moderation-config.ts';
-import { multipartValuesMax } from '#runtime/room/moderation/value-parts.ts';
 import {
   writerClaimsMax,
   indexedTextCharactersMax,
@@ -43,10 +43,7 @@ import {
 } from '#ui/cluster/model/untrusted/text-filter.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { memberNameTag, freeTextTag } from '#ui/cluster/model/untrusted/text-tags.ts';
-import {
-  missingHiddenFingerprints,
-  hideableTextsOf,
-} from '#ui/cluster/model/untrusted/hideable-texts.ts';
+import { hideableTextsOf } from '#ui/cluster/model/untrusted/hideable-texts.ts';
 import { seatFixture } from './fixtures.ts';
 import { put, r } from '../../../protocols/fixtures/ids.ts';
 import { ModerationFixture } from '../../../runtime/room/moderation-fixture.ts';
@@ -99,7 +96,8 @@ const answerOf = (value: string): string | null =>
   tagger.data(resultSchema, { ok: true, value }, ana).value;
 
 /** The store of Ana's replica. */
-function stored(entries: [string, string][], writers: (MemberId | null)[]) {
+function stored(entries: [string, string][], ids: (MemberId | null)[]) {
+  const writers = ids.map((id) => ({ key: id ? [id] : [], value: id }));
   const event = tagger.event({ type: 'store', from: ana, entries, writers, total: 0 }, session);
   return event.type === 'store' ? event.entries : [];
 }
@@ -155,6 +153,24 @@ describe('a removal', () => {
     expect(filter()(lines[1])).toBe('put dinner = stew');
   });
 
+  test.each<Command>([
+    { op: 'get', key: 'RUDE' },
+    { op: 'delete', key: 'RUDE' },
+    { op: 'append', key: 'RUDE', value: 'x' },
+    { op: 'cas', key: 'RUDE', expected: 'RUDE VALUE', value: 'x' },
+  ])('[T6] hides the texts that somebody else has only quoted in %j', (command) => {
+    const own = tagger.event({ type: 'sent', id: 1, command } as never, session);
+    const tagged = [logged(eve, put('RUDE', 'RUDE VALUE')), logged(ben, command), own];
+    room.remove(eve);
+    expect(JSON.stringify(filter()(tagged))).not.toContain('RUDE');
+  });
+
+  test('leaves the own read of a key that nobody wrote', () => {
+    const sent = { type: 'sent', id: 1, command: { op: 'get', key: 'absent' } } as const;
+    room.remove(eve);
+    expect(filter()(tagger.event(sent as never, session))).toEqual(sent);
+  });
+
   test('shows a text as soon as its writer is known, also in a part of the view that has not changed', () => {
     room.remove(eve);
     const view = { store: [{ value: freeTextTag('stew') }] };
@@ -182,14 +198,10 @@ describe('a removal', () => {
     expect(JSON.stringify(filter()(tagged))).not.toContain('RUDE');
   });
 
-  test('leaves the words that a room writes by itself, and knows who wrote the rest of such an entry', () => {
+  test('leaves the words that a room writes by itself', () => {
     const own = logged(eve, put('lunch', 'soup'));
-    logged(ben, put('lunch', 'stew'));
-    logged(ben, put('dinner', 'soup'));
     room.remove(eve);
     expect(filter()(own)).toBe('put lunch = soup');
-    expect(room.moderation.writerOf(['lunch', 'stew'])).toBe(ben);
-    expect(room.moderation.writerOf(['dinner', 'soup'])).toBe(ben);
   });
 
   test('[T6] hides entries of an earlier epoch unless their writer is known', () => {
@@ -205,7 +217,6 @@ describe('a removal', () => {
       '(hidden)',
       '(hidden)',
     ]);
-    expect(entries.map((entry) => room.moderation.writerOf(entry))).toEqual([ben, null]);
   });
 
   // It must exceed the limit of claims, which takes a second.
@@ -230,7 +241,7 @@ describe('a removal', () => {
 });
 
 describe('a hidden value', () => {
-  test('[T6] garbles no other text, however short it is, and can be shown again', () => {
+  test('[T6] of one letter garbles no other text, and can be shown again', () => {
     const tagged = [
       `${memberNameTag(ana)} has a ${logged(eve, put('k', 'a'))}`,
       logged(ben, put('banana', 'a b')),
@@ -240,6 +251,20 @@ describe('a hidden value', () => {
     expect(filter()(tagged)).toEqual(['Ana has a put k = (hidden)', 'put banana = a b']);
     room.order(unhideTexts(fingerprints));
     expect(filter()(tagged[0])).toBe('Ana has a put k = a');
+  });
+
+  test('[T6] stays hidden if 0.6.0 has listed it, and can be shown again', () => {
+    const tagged = logged(eve, put('k', 'RUDE'));
+    const [before] = rowOf('RUDE').fingerprints;
+    room.order(hideTexts([textFingerprintOf('RUDE')]));
+    expect(filter()(tagged)).toBe('put k = (hidden)');
+    room.order(unhideTexts(rowOf('(hidden)').fingerprints));
+    expect([filter()(tagged), rowOf('RUDE').fingerprints]).toEqual(['put k = RUDE', [before]]);
+  });
+
+  test('names the guest who has only read it', () => {
+    logged(eve, { op: 'get', key: 'RUDE' });
+    expect(rowOf('RUDE').by).toBe('by RUDE NAME');
   });
 
   test('[T6] is hidden where a log shortens it too, and is not in the room config', () => {
@@ -349,19 +374,18 @@ describe('a value to which several people appended', () => {
   const chat = () =>
     chatAfter([ben, put('chat', 'hi ')], [eve, append('RUDE')], [ben, append('!')]);
 
-  test('[T6] loses the part of a removed guest, although somebody else wrote last', () => {
-    const tagged = chat();
-    expect(filter()(tagged)).toBe('hi RUDE!');
+  test('[T6] is hidden whole if one of them is removed, although somebody else wrote last', () => {
+    const tagged = [chat(), answerOf('hi RUDE!'), answerOf('hi '), freeTextTag('chat')];
+    expect(filter()(tagged[0])).toBe('hi RUDE!');
+    expect(rowOf('hi RUDE!').by).toBe('by RUDE NAME and Ben');
     room.remove(eve);
-    expect(filter()(tagged)).toBe('hi (hidden)!');
+    expect(filter()(tagged)).toEqual(['(hidden)', '(hidden)', 'hi ', 'chat']);
   });
 
-  test('[T6] keeps one part hidden in an answer, and in the next epoch', () => {
-    chat();
-    room.order(hideTexts(rowOf('RUDE').fingerprints));
-    const answer = answerOf('hi RUDE!');
-    const carried = stored([['chat', 'hi RUDE!']], [null])[0]?.[1];
-    expect(filter()([answer, carried])).toEqual(['hi (hidden)!', 'hi (hidden)!']);
+  test('stays if none of them is removed', () => {
+    const tagged = chatAfter([ben, append('hi')], [ana, append(' there')]);
+    room.remove(eve);
+    expect(filter()(tagged)).toBe('hi there');
   });
 
   const spelled = (word: string) =>
@@ -376,100 +400,64 @@ describe('a value to which several people appended', () => {
     filter = createTextFilter(room.moderation);
   }
 
-  test('[T6] keeps one part hidden after an empty report, and in an answer that is longer than any report', () => {
-    chat();
+  test.each(['RUDE', 'FU', '屄', 'RUDE'.repeat(20)])(
+    '[T6] is hidden whole with its part %s, also on a tab that never saw the parts',
+    (part) => {
+      logged(eve, append(part));
+      tagger.data(commandSchema, append(part), ana, eve);
+      room.order(hideTexts(rowOf(part).fingerprints));
+      reload();
+      const values = [`hi ${part}`, `hi ${part}! more`, 'hi'];
+      expect(filter()(values.map(answerOf))).toEqual(['(hidden)', '(hidden)', 'hi']);
+    },
+  );
+
+  test('[T6] is cut off alike on a watcher and a seat, if its hidden part comes late', () => {
+    logged(eve, append('RUDE'));
     room.order(hideTexts(rowOf('RUDE').fingerprints));
-    stored([], []);
-    expect(filter()(answerOf('hi RUDE! more'))).toBe('hi (hidden)! more');
+    const value = `${'y'.repeat(indexedTextCharactersMax - 2)}RUDE!`;
+    const shown = filter()([value, value.slice(0, indexedTextCharactersMax)].map(answerOf));
+    expect(shown).toEqual(Array(2).fill(`${'y'.repeat(223)}…`));
   });
 
-  test('[T6] is hidden whole on a tab that does not know its parts', () => {
-    chat();
-    room.order(hideTexts(rowOf('RUDE').fingerprints));
-    reload();
-    const tagged = [
-      answerOf('hi RUDE!'),
-      stored([['chat', 'hi RUDE!']], [null])[0]?.[1],
-      answerOf('hi'),
-    ];
-    expect(filter()(tagged)).toEqual(['(hidden)', '(hidden)', 'hi']);
-  });
-
-  test('[T6] hides a part behind the start that a watcher knows', () => {
-    const start = [
-      [ben, append('x')],
-      [ben, append('y'.repeat(indexedTextCharactersMax - 1))],
-    ] as const;
-    chatAfter(...start, [eve, append('RUDE')], [ben, append('!')]);
-    room.order(hideTexts(rowOf('RUDE').fingerprints));
-    reload();
-    chatAfter(...start);
-    const known = `x${'y'.repeat(indexedTextCharactersMax - 1)}`;
-    expect(filter()(answerOf(`${known}RUDE!`))).toBe(`${known}(hidden)`);
-  });
-
-  test('[T6] is listed again for a new epoch, if it has grown since its part was hidden', () => {
-    chatAfter([eve, append('RUDE')]);
-    room.order(hideTexts(rowOf('RUDE').fingerprints));
-    chatAfter([eve, append('RUDE')], [ben, append(' hello')]);
-    room.order(hideTexts(missingHiddenFingerprints(room.moderation)));
-    expect(missingHiddenFingerprints(room.moderation)).toEqual([]);
-    reload();
-    expect(filter()(stored([['chat', 'RUDE hello']], [null]))).toEqual([['chat', '(hidden)']]);
-  });
-
-  test('[T6] loses what a removed guest spelled with parts that others wrote too', () => {
+  test('[T6] is hidden if a removed guest spelled it with parts that others wrote too', () => {
     for (const letter of 'RUDE') logged(ben, put('k', letter));
     const tagged = [spelled('RUDE'), answerOf('RUDE'), stored([['chat', 'RUDE']], [null])[0]?.[1]];
     room.remove(eve);
-    expect(filter()(tagged)).toEqual(tagged.map(() => '(hidden)'.repeat(4)));
+    expect(filter()(tagged)).toEqual(tagged.map(() => '(hidden)'));
   });
 
   test('[T6] can be hidden as a whole, and stays so when it grows', () => {
     const tagged = spelled('RUDE');
     room.order(hideTexts(rowOf('RUDE').fingerprints));
-    expect(filter()([tagged, spelled('RUDE!')])).toEqual(['(hidden)', '(hidden)!']);
+    expect(filter()([tagged, spelled('RUDE!')])).toEqual(['(hidden)', '(hidden)']);
   });
 
   test('[T6] cannot build a tower of marks from its parts', () => {
     expect(filter()(spelled(`e${'\u0301'.repeat(50)}`))).toBe('e\u0301');
   });
 
-  test('[T6] is forgotten after too many others', () => {
-    const { valueParts } = room.moderation;
-    for (let i = 0; i <= multipartValuesMax; i++) valueParts.divide(`${i}`, `a${i}`, [[1, eve]]);
-    expect(valueParts.newest()).toHaveLength(multipartValuesMax);
-    expect(valueParts.of('a0')).toHaveLength(1);
-  });
-
-  test('[T6] shares the limit of parts with the other values of a report', () => {
-    const parts = Array.from({ length: storeReportPartsMax }, () => [1, null]);
-    expect(v.is(storeReportSchema.entries.parts, [parts])).toBe(true);
-    expect(v.is(storeReportSchema.entries.parts, [parts, parts])).toBe(false);
-  });
-
-  test('[T6] reaches a watcher with as many parts as a report may have', () => {
-    const parts = Array.from({ length: 200 }, (_, i) => [2, i === 1 ? eve : ben] as const);
-    const value = `hiXX${'ok'.repeat(198)}`;
-    const entries = ['a', 'b', 'c'].map((key) => [key, value] as const);
-    const store = { entries, writers: [ben, ben, ben], parts: [parts, parts, parts], total: 3 };
-    const run = { setting: { cluster: 'any' } } as never;
-    const report = buildStoreReport(
-      run,
-      { ...store, type: 'store', clients: [], isCrowded: false },
-      room.moderation,
-    );
-    expect(v.is(storeReportSchema.entries.parts, report.parts)).toBe(true);
+  test('[T6] reaches a watcher with as many writers as a report may have', () => {
+    const by = Array<MemberId>(storeReportAppendersMax / 2).fill(ben);
+    const entries = ['a', 'b', 'c'].map((key) => [key, `${key} grown`] as const);
+    const writers = entries.map(() => ({ key: [ben], value: ben, extension: { from: 1, by } }));
+    const run = { setting: { cluster: '0'.repeat(16) } } as never;
+    const store = {
+      type: 'store',
+      entries,
+      writers,
+      total: 3,
+      clients: [],
+      isCrowded: false,
+    } as const;
+    const report = buildStoreReport(run, store);
+    expect([report, { ...report, writers }].map((one) => v.is(storeReportSchema, one))).toEqual([
+      true,
+      false,
+    ]);
     const event = tagger.event({ ...report, from: ana }, session);
     room.remove(eve);
-    const shown = `hi(hidden)${'ok'.repeat(126)}`;
-    expect(filter()(event)).toMatchObject({
-      entries: [
-        ['a', shown],
-        ['b', shown],
-        ['c', '(hidden)'],
-      ],
-    });
+    expect(filter()(event)).toMatchObject({ entries: [entries[0], entries[1], ['c', '(hidden)']] });
   });
 
   test('[T6] shows nothing behind an honest start if its parts are unknown', () => {
@@ -477,7 +465,7 @@ describe('a value to which several people appended', () => {
     stored([['chat', start]], [ben]);
     const tagged = stored([['chat', `${start}RUDE`]], [null])[0]?.[1];
     room.remove(eve);
-    expect(filter()(tagged)).toBe(`${start}…`);
+    expect(filter()(tagged)).toBe(`${start.slice(0, 223)}…`);
   });
 });
 

@@ -39,7 +39,7 @@ export function createHallHost(
       writing: () => writingIn(session),
       emptyEpoch: () => (session.run?.genesis.carried === null ? session.run.genesis.epoch : null),
       submit: (put, writer) => {
-        proxyLog.note([put.key, put.value], writer);
+        proxyLog.note({ op: 'put', ...put }, writer);
         return submit(session, put, writer);
       },
     },

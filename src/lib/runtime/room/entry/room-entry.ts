@@ -43,6 +43,7 @@ import {
   type SignalingState,
 } from './signaling-client.ts';
 import { ProxyLog } from '../moderation/proxy-log.ts';
+import { TextReviewer } from '../moderation/text-reviewer.ts';
 import { RollCall } from '../roll-call/roll-call.ts';
 import type { JoinedRoom } from '../joined-room.ts';
 import { roomConnectorFor, type RoomConnector } from './connector.ts';
@@ -534,6 +535,7 @@ export class RoomEntry {
     if (group) session.moderation.follow(group.moderation);
     const facilitator = new Facilitator(session);
     const proxyLog = new ProxyLog(session, facilitator);
+    const reviewers = group ? [] : [new TextReviewer(session, facilitator, proxyLog)];
     const hall = createHallHost(session, proxyLog, this.#signaling, () => door.guests);
     const door: DoorController = new DoorController(session, facilitator, this.#signaling, hall);
     const handle: JoinedRoom<RoomSession> = {
@@ -558,7 +560,7 @@ export class RoomEntry {
     watchCalls(handle, () => firstFacilitatorOf(session) === session.id);
     openHallWhenFull(handle);
     closeHallWhenAllFit(handle, this.#signaling);
-    for (const part of [proxyLog, hall, door, handle.rollCall, handle.coordinator])
+    for (const part of [proxyLog, ...reviewers, hall, door, handle.rollCall, handle.coordinator])
       await part.begin();
     await session.begin();
     await this.#finishEntry(handle);

@@ -11,18 +11,30 @@ import { truncateText } from './writer-index.ts';
 /** The most entries in each list. A guest can create keys and values for free, and a room config must stay small. */
 export const moderationEntriesMax = 256;
 
-/**
- * The most texts that a proxy (a facilitator who writes for the hall) can vouch for. It equals the number of keys and
- * values that a screen shows of the store.
- */
-export const vouchedTextsMax = 400;
-/** The most proxies in a room config: twice the maximum number of deputies. */
-const proxiesMax = 8;
+/** The most texts in one review. It equals the number of keys and values that a screen shows of the store. */
+export const reviewedTextsMax = 400;
+/** The most proxies, and the most reviews, in a room config: twice the maximum number of deputies. */
+const facilitatorsMax = 8;
 
 const fingerprintDigits = 16;
 const fingerprintSchema = v.pipe(v.string(), v.length(fingerprintDigits), v.hexadecimal());
 const upToMax = <T>(item: v.GenericSchema<unknown, T>) =>
   v.pipe(v.array(item), v.maxLength(moderationEntriesMax));
+
+const reviewedSchema = v.pipe(v.array(fingerprintSchema), v.maxLength(reviewedTextsMax));
+
+/** What one facilitator's tab has decided about keys and values after a removal: see text-reviewer.ts. */
+const textReviewSchema = v.pipe(
+  v.strictObject({
+    id: replicaIdSchema,
+    /** Names the removals that this review knows. After a further one, it counts no more. */
+    removals: fingerprintSchema,
+    shown: reviewedSchema,
+    withheld: reviewedSchema,
+  }),
+  v.check(({ shown, withheld }) => shown.length + withheld.length <= reviewedTextsMax),
+);
+export type TextReview = v.InferOutput<typeof textReviewSchema>;
 
 export const moderationConfigSchema = v.strictObject({
   /** Names that the facilitator gave, oldest first. `was`: the same person on an earlier device. */
@@ -35,18 +47,14 @@ export const moderationConfigSchema = v.strictObject({
   ),
   /** The order in which people get random names; `null` if they keep the names that they typed. */
   drawn: v.nullable(upToMax(replicaIdSchema)),
-  /** Keys and values that no screen shows, by {@link textFingerprintOf}, oldest first. */
+  /** Keys and values that no screen shows, by their fingerprints (hidden-text-search.ts), oldest first. */
   hidden: upToMax(fingerprintSchema),
-  /** The facilitators who have written for the hall, and the texts that each vouches for: see proxy-log.ts. */
+  /** The facilitators who have written for the hall: see proxy-log.ts. Only configs that 0.6.0 signed have `vouched`. */
   proxies: v.pipe(
-    v.array(
-      v.strictObject({
-        id: replicaIdSchema,
-        vouched: v.pipe(v.array(fingerprintSchema), v.maxLength(vouchedTextsMax)),
-      }),
-    ),
-    v.maxLength(proxiesMax),
+    v.array(v.strictObject({ id: replicaIdSchema, vouched: v.exactOptional(reviewedSchema) })),
+    v.maxLength(facilitatorsMax),
   ),
+  reviews: v.exactOptional(v.pipe(v.array(textReviewSchema), v.maxLength(facilitatorsMax))),
   /** Whether big screens show an empty page. */
   blank: v.boolean(),
 });
@@ -63,10 +71,6 @@ export const noModeration: ModerationConfig = {
 /** A hash that identifies a key or value in the room config. With 64 bits, a guest cannot find a second preimage. */
 export const textFingerprintOf = (text: string): string =>
   sha256Hex(`synod/hidden/1 ${truncateText(text)}`).slice(0, fingerprintDigits);
-
-/** The fingerprint of a value with a hidden part. A screen that does not know the parts hides the whole value. */
-export const wholeValueFingerprintOf = (value: string): string =>
-  sha256Hex(`synod/undivided/1 ${truncateText(value)}`).slice(0, fingerprintDigits);
 
 /** A change to the moderation config: a function that returns the fields to update. */
 export type ModerationChange = (before: ModerationConfig) => Partial<ModerationConfig>;
@@ -102,14 +106,22 @@ export const hideTexts =
     hidden: [...new Set([...hidden, ...fingerprints])].slice(-moderationEntriesMax),
   });
 
-/** Lists `id` as a proxy that writes for the hall. After a removal, screens show only these of its texts. */
-export const vouchForTexts =
-  (id: MemberId, fingerprints: readonly string[]): ModerationChange =>
-  ({ proxies }) => {
-    const own = { id, vouched: [...fingerprints] };
-    const isListed = proxies.some((one) => one.id === id);
-    const all = isListed ? proxies.map((one) => (one.id === id ? own : one)) : [...proxies, own];
-    return { proxies: all.slice(-proxiesMax) };
+/** Lists `id` as a proxy that writes for the hall. */
+export const addProxy =
+  (id: MemberId): ModerationChange =>
+  ({ proxies }) =>
+    proxies.some((one) => one.id === id)
+      ? {}
+      : { proxies: [...proxies, { id }].slice(-facilitatorsMax) };
+
+/** Replaces the review of one facilitator. */
+export const setReview =
+  (review: TextReview): ModerationChange =>
+  ({ reviews = [] }) => {
+    const others = reviews.filter(
+      ({ id, removals }) => id !== review.id && removals === review.removals,
+    );
+    return { reviews: [...others, review].slice(-facilitatorsMax) };
   };
 
 export const unhideTexts =

@@ -1,15 +1,19 @@
 /** What the screens of one member may show of other people: their names, and the keys and values that they wrote. */
 import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { isOnDoorList, type Door } from '#signaling/rules/signed-policy.ts';
-import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import { botNameSchema, type RoomConfig } from '../config/room-config.ts';
 import type { MemberDirectory } from '../member-directory.ts';
 import { type NameRecord, buildNameTable, unknownName } from './name-table.ts';
-import { noModeration, textFingerprintOf, type ModerationConfig } from './moderation-config.ts';
+import {
+  noModeration,
+  textFingerprintOf,
+  type ModerationConfig,
+  type TextReview,
+} from './moderation-config.ts';
 import { findReturningMembers, type ReturningMember } from './second-device.ts';
-import { ValuePartIndex } from './value-parts.ts';
-import { WriterIndex } from './writer-index.ts';
+import { WriterIndex, type WriterTest } from './writer-index.ts';
 
 /** What moderation reads of a session. */
 export interface ModerationSource {
@@ -25,6 +29,8 @@ export interface ModerationRules extends ModerationConfig {
   readonly removed: ReadonlySet<MemberId>;
   /** Whether anybody is removed. */
   readonly hasRemoved: boolean;
+  /** The reviews of today's facilitators that know every removal. */
+  readonly reviews: TextReview[];
 }
 
 /** Whether `id` counts as removed because the room admits only its allowlist, and `id` is not on it. */
@@ -33,9 +39,24 @@ const isUnlisted = ({ door, facilitators }: ModerationSource, id: MemberId): boo
 
 const rosterOf = ({ genesis }: RoomConfig): readonly NameRecord[] => genesis?.genesis.roster ?? [];
 
+/** A fingerprint that changes with each removal. */
+export const removalsOf = ({ door, roomConfig }: ModerationSource): string =>
+  sha256Hex(JSON.stringify([door.removed, door.allowListOnly, roomConfig?.removalsOfMany])).slice(
+    0,
+    16,
+  );
+
+function currentReviewsOf(room: ModerationSource): readonly TextReview[] {
+  const { reviews = [] } = room.roomConfig?.moderation ?? {};
+  return reviews.filter(
+    ({ id, removals }) => room.facilitators.includes(id) && removals === removalsOf(room),
+  );
+}
+
 export class Moderation {
-  writers = new WriterIndex();
-  valueParts = new ValuePartIndex();
+  readonly writers = new WriterIndex();
+  /** Writers whom this tab has met in the room, also before a reload. Only a facilitator's tab keeps them. */
+  metWriters: ReadonlySet<MemberId> = new Set();
   /** The names of the hall's guests, who have no links. Only a facilitator's tab knows them. */
   hall: { readonly named: readonly (NameRecord & { readonly isPresent: boolean })[] } = {
     named: [],
@@ -51,9 +72,8 @@ export class Moderation {
   #sources: readonly unknown[] = [];
   #hallGuests = this.hall.named;
   #rulesText = '';
-  #rules: ModerationRules = { ...noModeration, removed: new Set(), hasRemoved: false };
-  /** The fingerprints that the proxies of `#rules` vouch for. */
-  #vouched: ReadonlySet<string> = new Set();
+  #rules: ModerationRules = { ...noModeration, reviews: [], removed: new Set(), hasRemoved: false };
+  #verdicts: ReadonlyMap<string, boolean> = new Map();
   #names: ReadonlyMap<MemberId, string> = new Map();
   /** A lazy cache for {@link returners}, which takes a few ms to compute with a hall. */
   #returners: readonly ReturningMember[] | null = null;
@@ -71,15 +91,15 @@ export class Moderation {
     this.#rooms = [...other.#rooms, ...this.#rooms];
   }
 
-  /** A bot knows the writers that its tab's person knows. Only a screen learns them, and a new epoch names none. */
-  shareWritersWith(person: Moderation): void {
-    this.writers = person.writers;
-    this.valueParts = person.valueParts;
-  }
-
   get rules(): ModerationRules {
     this.#update();
     return this.#rules;
+  }
+
+  /** By fingerprint, whether the facilitators' reviews show a text. */
+  get verdicts(): ReadonlyMap<string, boolean> {
+    this.#update();
+    return this.#verdicts;
   }
 
   /** The name of each known member on all screens. It stays the same object until somebody comes, goes or is renamed. */
@@ -99,25 +119,41 @@ export class Moderation {
   }
 
   /**
-   * Whether `id` has entered the room, as far as this tab knows, and is not removed. A lying seat can write under keys
-   * that never entered, and that nobody can remove.
+   * Whether `id` has entered the room, as far as this tab knows. A lying seat can write under keys that never entered,
+   * and that nobody can remove.
    */
-  isAdmitted(id: MemberId): boolean {
-    const isKnown =
+  hasEntered(id: MemberId): boolean {
+    return (
       this.names.has(id) ||
+      this.metWriters.has(id) ||
       this.#rooms.some(
         ({ door, facilitators }) => isOnDoorList(door, id) || facilitators.includes(id),
-      );
-    return isKnown && !this.isRemoved(id);
+      )
+    );
   }
 
-  /** Whether screens hide `text` because no admitted person is known to have written it. Applies only after a removal. */
+  /**
+   * Whether screens hide `text` because a removed person may have written some of it. The facilitators' reviews decide.
+   * A text that none of them lists, such as one that is a moment old, needs writers that this tab knows.
+   */
   lacksWriter(text: string): boolean {
-    if (!this.rules.hasRemoved || isSampleText(text)) return false;
-    const { removed, proxies } = this.#rules;
-    const proxyIds = proxies.map(({ id }) => id);
-    if (this.writers.of(text, removed, proxyIds).some((id) => this.isAdmitted(id))) return false;
-    return this.#vouched.size === 0 || !this.#vouched.has(textFingerprintOf(text));
+    if (!this.rules.hasRemoved) return false;
+    const { verdicts } = this;
+    return !this.hasWriter(text, (one) => {
+      const verdict = verdicts.size > 0 ? verdicts.get(textFingerprintOf(one)) : undefined;
+      return verdict ?? (this.writers.isOwnQuote(one) || undefined);
+    });
+  }
+
+  /** Whether people who have entered, and are not removed, wrote all of `text`. `verdictOf` overrides this tab's claims. */
+  hasWriter(text: string, verdictOf: WriterTest['verdictOf']): boolean {
+    const { removed, proxies } = this.rules;
+    return this.writers.isAdmitted(text, {
+      verdictOf,
+      isAdmitted: (id) => this.hasEntered(id) && !this.isRemoved(id),
+      removed,
+      proxies: proxies.map(({ id }) => id),
+    });
   }
 
   /**
@@ -136,16 +172,6 @@ export class Moderation {
       this.#returners = findReturningMembers(people);
     }
     return this.#returners.filter(({ was }) => !facilitators.includes(was));
-  }
-
-  /** Somebody who is not removed and wrote both the key and the value of an entry; `null` if nobody is known. */
-  writerOf([key, value]: readonly [string, string]): MemberId | null {
-    const { removed } = this.rules;
-    // Skip the sample texts that the room writes by itself: no writers are recorded for them.
-    const [ofOne = [], ofOther = ofOne] = [value, key]
-      .filter((text) => !isSampleText(text))
-      .map((text) => this.writers.of(text, removed));
-    return ofOne.find((id) => ofOther.includes(id)) ?? null;
   }
 
   #update(): void {
@@ -198,7 +224,8 @@ export class Moderation {
     const allowLists = this.#rooms.flatMap(({ door }) =>
       door.allowListOnly ? [door.admitted, door.admittedGuests] : [],
     );
-    const text = JSON.stringify([all, removed, allowLists]);
+    const reviews = this.#rooms.flatMap(currentReviewsOf);
+    const text = JSON.stringify([all, removed, allowLists, reviews.map(({ id }) => id)]);
     if (text === this.#rulesText) return;
     this.#rulesText = text;
     const drawing = all.find(({ drawn }) => drawn !== null);
@@ -208,10 +235,15 @@ export class Moderation {
       hidden: all.flatMap(({ hidden }) => hidden),
       blank: all.some(({ blank }) => blank),
       proxies: all.flatMap(({ proxies }) => proxies),
+      reviews,
       removed: new Set(removed),
       hasRemoved: removed.length > 0 || allowLists.length > 0,
     };
-    this.#vouched = new Set(this.#rules.proxies.flatMap(({ vouched }) => vouched));
+    // One facilitator may know of a writer whom another has missed, so a text that any review shows is shown.
+    this.#verdicts = new Map([
+      ...reviews.flatMap(({ withheld }) => withheld.map((one) => [one, false] as const)),
+      ...reviews.flatMap(({ shown }) => shown.map((one) => [one, true] as const)),
+    ]);
   }
 
   /** The people of `room` whom this tab knows by name, and who count as removed because the allowlist omits them. */

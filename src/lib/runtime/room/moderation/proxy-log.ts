@@ -1,24 +1,27 @@
 /**
  * Records on whose behalf a facilitator's client wrote each text. Replicas see that facilitator, the *proxy*, as the
- * writer of everything that the hall writes. So after a removal, screens show a proxy's text only if the proxy vouches
- * for it in the room config. It vouches for the newest texts of people who are not removed. A text that it has
- * forgotten stays hidden.
+ * writer of everything that the hall writes. So after a removal, screens show a proxy's text only if the proxy's review
+ * lists it (text-reviewer.ts). A text that this log has forgotten stays hidden.
  */
 import * as v from 'valibot';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { isSame } from '#protocols/shared/kit/same.ts';
-import type { ClientCommand } from '#runtime/controls/actions.ts';
+import { shortenCommand } from '#protocols/shared/contract/service/command-text.ts';
+import {
+  commandFieldValue,
+  fieldsOf,
+  type Command,
+} from '#protocols/shared/contract/service/commands.ts';
 import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import type { Facilitator } from '../config/facilitator.ts';
 import type { RoomSession } from '../session.ts';
-import { textFingerprintOf, vouchedTextsMax, vouchForTexts } from './moderation-config.ts';
+import { addProxy, textFingerprintOf } from './moderation-config.ts';
 
 /** How many recent writes are kept: eight minutes of a hall that writes without pause. */
 const recentWritesMax = 2_000;
 /** The total limit, including the last write of each key. The hall's quota in the store is below 4,000 keys. */
 const writesMax = 8_000;
-/** Writes are batched for this long, so that they cause only one new room config. */
+/** Writes are batched for this long, so that they cause only one write to the disk. */
 const flushMs = 20;
 
 /** The fingerprints of one command: its key, and then its values. */
@@ -35,10 +38,16 @@ export function trimWrites(writes: readonly ProxiedCommand[]): ProxiedCommand[] 
     .slice(-writesMax);
 }
 
-const textsOf = ({ op: _op, ...fields }: ClientCommand): readonly string[] =>
-  Object.values(fields).filter((field) => typeof field === 'string');
+/** The texts of `command` that its sender has written, and not only quoted. A write may create its key. */
+const textsOf = (command: Command): readonly string[] =>
+  fieldsOf(command.op)
+    .filter(({ kind, isQuote }) => !isQuote || (kind === 'key' && 'value' in command))
+    .map(({ name }) => commandFieldValue(command, name))
+    .filter((field) => typeof field === 'string');
 
 export class ProxyLog {
+  /** Called after each batch of writes for the hall, and after a proxy's own. */
+  onWrites: () => void = () => undefined;
   readonly #session: RoomSession;
   readonly #facilitator: Facilitator;
   /** The recorded writes, the oldest first. */
@@ -57,16 +66,26 @@ export class ProxyLog {
     const stored = v.safeParse(storedSchema, kept.ok ? kept.value : undefined);
     this.#writes = stored.success ? stored.output : [];
     session.listen((event) => {
-      if (event.type === 'roomConfig') this.#vouch();
-      if (event.type === 'sent' && session.isFacilitator)
-        this.note(textsOf(event.command), session.id);
+      if (event.type === 'roomConfig') this.#declare();
+      if (event.type === 'sent' && session.isFacilitator) this.note(event.command, session.id);
     });
   }
 
-  /** Records that this tab's client writes `texts` (the key first) on behalf of a hall guest or of its own user. */
-  note(texts: readonly string[], writer: MemberId): void {
+  /** The fingerprints of what people who are not removed have written, the newest first. Empty unless this tab is a proxy. */
+  admittedTexts(): ReadonlySet<string> {
+    const { moderation } = this.#session;
+    const writes = this.#isProxy ? this.#writes.toReversed() : [];
+    return new Set(
+      writes.flatMap(([writer, ...texts]) => (moderation.isRemoved(writer) ? [] : texts)),
+    );
+  }
+
+  /** Records that this tab's client sends `command` on behalf of a hall guest or of its own user. */
+  note(command: Command, writer: MemberId): void {
+    const texts = textsOf(command);
     if (texts.every(isSampleText)) return;
-    this.#writes.push([writer, ...texts.map(textFingerprintOf)]);
+    const inLogs = textsOf(shortenCommand(command)).filter((text) => !texts.includes(text));
+    this.#writes.push([writer, ...[...texts, ...inLogs].map(textFingerprintOf)]);
     if (this.#isFlushDue) return;
     this.#isFlushDue = true;
     this.#session.clock.setTimeout(() => this.#flush(), flushMs);
@@ -76,20 +95,22 @@ export class ProxyLog {
     this.#isFlushDue = false;
     this.#writes = trimWrites(this.#writes);
     void this.#session.seat.put(this.#key, [...this.#writes]);
-    this.#vouch();
+    this.#declare();
+    if (this.#isProxy) this.onWrites();
   }
 
-  #vouch(): void {
-    const { id, moderation, roomConfig } = this.#session;
-    const before = roomConfig?.moderation.proxies.find((proxy) => proxy.id === id);
-    if (!before && this.#writes.every(([writer]) => writer === id)) return;
-    const writes = moderation.rules.hasRemoved ? this.#writes.toReversed() : [];
-    const shown = writes.flatMap(([writer, ...texts]) =>
-      moderation.isRemoved(writer) ? [] : texts,
-    );
-    const vouched = [...new Set(shown)].slice(0, vouchedTextsMax);
-    if (!isSame(vouched, before?.vouched))
-      void this.#facilitator.moderate(vouchForTexts(id, vouched));
+  #declare(): void {
+    const { id } = this.#session;
+    if (!this.#isDeclared && this.#isProxy) void this.#facilitator.moderate(addProxy(id));
+  }
+
+  get #isDeclared(): boolean {
+    const { id, roomConfig } = this.#session;
+    return roomConfig?.moderation.proxies.some((proxy) => proxy.id === id) ?? false;
+  }
+
+  get #isProxy(): boolean {
+    return this.#isDeclared || this.#writes.some(([writer]) => writer !== this.#session.id);
   }
 
   get #key(): string {

@@ -3,20 +3,16 @@
  * guest who copies a value cannot get it hidden. Each claim names its reporters, so the claims of a removed seat count
  * no more. The words that a room writes by itself are ours, and are not listed.
  */
-import * as v from 'valibot';
-import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import { latestWritesMax } from '#runtime/hall/content.ts';
-import type { KeyValueStorage } from '#runtime/platform/platform.ts';
+import type { EntryWriters, ValueExtension } from '#runtime/tab/worker-messages.ts';
 
 /** How many (text, writer) pairs a tab remembers. Each reporter has an equal quota, so a flood evicts only its own. */
 export const writerClaimsMax = 20_000;
 /** The minimum quota of claims per reporter: enough for the texts in its store and its log. */
 const shareMin = 600;
-/** Keys and values that survive a reload: twice the entries that a screen shows of the store. */
-const storedMax = 400;
 /** Texts are indexed by a prefix of this length, because watchers receive no more of a long value. */
 export const indexedTextCharactersMax = 256;
 
@@ -31,6 +27,24 @@ export interface WriterClaim {
   readonly writer: MemberId | null;
   /** The member who reported this claim to this tab. */
   readonly reporter: MemberId;
+  /** The member whose command quotes the text, as a `get` does with its key. That makes nobody its writer. */
+  readonly quotedBy?: MemberId | null;
+  readonly extension?: ValueExtension;
+}
+
+interface ReportedStore {
+  readonly entries: readonly (readonly [key: string, value: string])[];
+  readonly writers: readonly EntryWriters[];
+}
+
+/** Whose claims count. */
+export interface WriterTest {
+  /** What is already decided of a text; `undefined` if the claims decide. */
+  readonly verdictOf: (text: string) => boolean | undefined;
+  readonly isAdmitted: (id: MemberId) => boolean;
+  readonly removed: ReadonlySet<MemberId>;
+  /** The members who put keys and values for others. */
+  readonly proxies: readonly MemberId[];
 }
 
 /** A text that a facilitator's tab wrote for `writer`, a guest of the hall. */
@@ -44,6 +58,8 @@ export interface ProxiedWrite {
 interface TextClaims {
   readonly kind: ModeratedTextKind;
   readonly writers: Set<MemberId | null>;
+  quotedBy?: MemberId;
+  extension?: ValueExtension;
   /** The sequence number of the newest claim about this text. */
   number: number;
 }
@@ -60,22 +76,24 @@ export interface TextAuthorship {
   readonly kind: ModeratedTextKind;
   /** For each claimed writer of the text, the members who reported that claim. */
   readonly claims: Map<MemberId | null, MemberId[]>;
+  /** By reporter, how the text has grown from an earlier value. */
+  readonly extensions: Map<MemberId, ValueExtension>;
+  /** By reporter, the last member who quoted the text. */
+  readonly quotes: Map<MemberId, MemberId>;
 }
-
-const storedSchema = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.array(
-    v.strictTuple([v.string(), v.picklist(['key', 'value']), replicaIdSchema, replicaIdSchema]),
-  ),
-);
 
 export class WriterIndex {
   readonly #reporters = new Map<MemberId, ReporterClaims>();
   /** Maps each text to the member who wrote it on behalf of a guest of the hall. */
   readonly #proxied = new BoundedMap<string, MemberId>(writerClaimsMax);
+  readonly #ownQuotes = new BoundedMap<string, true>(shareMin);
   #latest: readonly ProxiedWrite[] = [];
   #number = 0;
+
+  /** Grows with each new claim. */
+  get version(): number {
+    return this.#number;
+  }
 
   /** The last texts that this tab wrote for guests and never for itself, the oldest first. */
   get latestProxied(): readonly ProxiedWrite[] {
@@ -114,8 +132,25 @@ export class WriterIndex {
     this.note(text, kind, { writer, reporter: host });
   }
 
-  note(whole: string, kind: ModeratedTextKind, { writer: named, reporter: id }: WriterClaim): void {
-    if (isSampleText(whole)) return;
+  noteStore({ entries, writers }: ReportedStore, reporter: MemberId): void {
+    // Entries arrive newest first. Reverse them, so that their writers are recorded oldest first.
+    for (const [i, [key, value]] of [...entries.entries()].reverse()) {
+      const { key: ofKey = [], value: writer = null, extension } = writers[i] ?? {};
+      for (const one of ofKey.length > 0 ? ofKey : [null])
+        this.note(key, 'key', { writer: one, reporter });
+      if (!extension || extension.from >= truncateText(value).length) {
+        this.note(value, 'value', { writer, reporter });
+        continue;
+      }
+      const isAppended = extension.by.length > 0;
+      if (isAppended) this.note(value.slice(0, extension.from), 'value', { writer, reporter });
+      this.note(value, 'value', { writer: isAppended ? null : writer, reporter, extension });
+    }
+  }
+
+  note(whole: string, kind: ModeratedTextKind, claim: WriterClaim): void {
+    if (whole === '' || isSampleText(whole)) return;
+    const { writer: named, reporter: id, quotedBy, extension } = claim;
     const text = truncateText(whole);
     const writer = named === this.#proxied.get(text) ? null : named;
     const reporter: ReporterClaims = this.#reporters.get(id) ?? { texts: new Map(), claims: 0 };
@@ -124,6 +159,9 @@ export class WriterIndex {
     const textClaims: TextClaims = texts.get(text) ?? { kind, writers: new Set(), number: 0 };
     texts.delete(text);
     texts.set(text, textClaims);
+    if (quotedBy) textClaims.quotedBy = quotedBy;
+    if (extension && !textClaims.extension) textClaims.number = ++this.#number;
+    if (extension) textClaims.extension = extension;
     if (textClaims.writers.has(writer)) return;
     textClaims.writers.add(writer);
     textClaims.number = ++this.#number;
@@ -158,36 +196,67 @@ export class WriterIndex {
     return [...found];
   }
 
+  /** Whether admitted people have written all of `whole`. A value that has grown needs that of each of its writers. */
+  isAdmitted(whole: string, test: WriterTest): boolean {
+    const { verdictOf, isAdmitted, removed, proxies } = test;
+    const verdicts = new Map<number, boolean>();
+    const judge = (length: number): boolean => {
+      const text = truncateText(whole.slice(0, length));
+      if (text === '' || isSampleText(text)) return true;
+      const known = verdicts.get(length) ?? verdictOf(text);
+      if (known !== undefined) return known;
+      const extensions = this.#extensionsOf(text, removed).filter(({ from }) => from < length);
+      const verdict =
+        extensions.some(({ from, by }) => by.length > 0 && by.every(isAdmitted) && judge(from)) ||
+        (this.of(text, removed, proxies).some(isAdmitted) &&
+          extensions.every(({ from, by }) => by.length > 0 || judge(from)));
+      verdicts.set(length, verdict);
+      return verdict;
+    };
+    return judge(Math.min(whole.length, indexedTextCharactersMax));
+  }
+
+  /** Records a text that this tab's own user has quoted in a command. */
+  noteOwnQuote(text: string): void {
+    this.#ownQuotes.set(text, true);
+  }
+
+  /** Whether only this tab's own user is known to have typed `text`, such as the key of a `get` that found nothing. */
+  isOwnQuote(text: string): boolean {
+    const none = new Set<MemberId>();
+    return (
+      this.#ownQuotes.has(text) &&
+      this.of(text, none).length + this.#extensionsOf(text, none).length === 0
+    );
+  }
+
   /** All texts, the newest first. */
   newest(): readonly TextAuthorship[] {
     const reports = [...this.#reporters].flatMap(([reporter, { texts }]) =>
       [...texts].map(([text, textClaims]) => ({ reporter, text, ...textClaims })),
     );
     const all = new Map<string, TextAuthorship>();
-    for (const { reporter, text, kind, writers } of reports.sort((a, b) => b.number - a.number)) {
-      const written: TextAuthorship = all.get(text) ?? { text, kind, claims: new Map() };
+    for (const report of reports.sort((a, b) => b.number - a.number)) {
+      const { reporter, text, kind, writers, extension, quotedBy } = report;
+      const written = all.get(text) ?? {
+        text,
+        kind,
+        claims: new Map(),
+        extensions: new Map(),
+        quotes: new Map(),
+      };
       all.set(text, written);
-      const { claims } = written;
+      const { claims, extensions, quotes }: TextAuthorship = written;
       for (const writer of writers) claims.set(writer, [...(claims.get(writer) ?? []), reporter]);
+      if (extension) extensions.set(reporter, extension);
+      if (quotedBy) quotes.set(reporter, quotedBy);
     }
     return [...all.values()];
   }
 
-  /** Saves what one member last reported of keys and values. The state of a new epoch does not name its writers. */
-  save(storage: KeyValueStorage, storageKey: string, reporter: MemberId): void {
-    const claims = [...(this.#reporters.get(reporter)?.texts ?? [])].flatMap(
-      ([text, { kind, writers }]) =>
-        kind === 'words'
-          ? []
-          : [...writers].flatMap((writer) => (writer ? [[text, kind, writer, reporter]] : [])),
+  #extensionsOf(text: string, removed: ReadonlySet<MemberId>): readonly ValueExtension[] {
+    return [...this.#reporters].flatMap(([id, { texts }]) =>
+      removed.has(id) ? [] : (texts.get(text)?.extension ?? []),
     );
-    if (claims.length > 0) storage.set(storageKey, JSON.stringify(claims.slice(-storedMax)));
-  }
-
-  load(storage: KeyValueStorage, storageKey: string): void {
-    const stored = v.safeParse(storedSchema, storage.get(storageKey));
-    if (!stored.success) return;
-    for (const [text, kind, writer, reporter] of stored.output)
-      this.note(text, kind, { writer, reporter });
   }
 }

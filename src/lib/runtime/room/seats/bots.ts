@@ -256,7 +256,6 @@ export class Bots {
     });
     const { session } = member;
     session.moderation.follow(person.session.moderation);
-    session.moderation.shareWritersWith(person.session.moderation);
     // A bot has no screen until somebody opens it.
     session.traceReceiver.want('none');
     const leave = (reason: CloseReason): void => session.leave(reason);

@@ -1,32 +1,26 @@
 /** Selects what screens get of a replica's store: the number of keys, and the keys that were written last. */
+import { lastWriteCharactersMax } from '#protocols/shared/contract/display/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Result } from '#protocols/shared/contract/service/client.ts';
-import {
-  isAdminCommand,
-  commandSpecOf,
-  commandTexts,
-  type StoreCommand,
-} from '#protocols/shared/contract/service/commands.ts';
+import { isAdminCommand, type StoreCommand } from '#protocols/shared/contract/service/commands.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
-import type { FromReplicaWorker, ValuePart } from '../worker-messages.ts';
+import type { EntryWriters, FromReplicaWorker } from '../worker-messages.ts';
 
 /** The maximum number of store entries in one report to a screen. */
 export const storeEntriesPublishedMax = 200;
 /** The minimum interval between two reports of the store to a live screen, in ms. */
 const storeMs = 250;
 
-/** How many written texts are tracked per key. Older parts of a value count as one part with an unknown writer. */
-const textsMax = 128;
-
-/** What commands did to one key. */
+/** The value that the last command left in a key, and who wrote that entry. */
 interface KeyHistory {
-  /** The member that wrote the key last; `null` after a snapshot was restored. */
-  writer: MemberId | null;
-  /** The texts written to the key since its whole value was last replaced, oldest first. */
-  readonly texts: { readonly text: string; readonly writer: MemberId | null }[];
+  readonly value: string;
+  readonly writers: EntryWriters;
 }
+
+type ValueWriters = Omit<EntryWriters, 'key'>;
+
+const unknownWriters: EntryWriters = { key: [], value: null };
 
 type StoreReport = Extract<FromReplicaWorker, { type: 'store' }>;
 
@@ -51,20 +45,14 @@ export class StorePublisher {
       if (effect.type === 'take') this.#noteTaken(effect.command, effect.writer);
       if (effect.type !== 'apply' && effect.type !== 'restore') continue;
       this.#isNew = true;
-      // Forget all writers, because the restored snapshot may have replaced any value.
-      if (effect.type === 'restore')
-        for (const history of this.#written.values()) history.writer = null;
       if (effect.type === 'restore') continue;
       if (!effect.result.ok) {
         this.#isCrowded ||= effect.result.error === 'too-many-clients';
         continue;
       }
       const { command } = effect;
-      if (!command || isAdminCommand(command) || commandSpecOf(command.op).isReadOnly) continue;
-      for (const key of commandTexts(command, 'key')) {
-        if (this.#service.store.read(key) === null) continue;
-        this.#noteWrite(key, commandTexts(command, 'value'), effect.result, effect.writer ?? null);
-      }
+      if (!command || isAdminCommand(command)) continue;
+      this.#noteApplied(command, effect.result.value, effect.writer ?? null);
     }
   }
 
@@ -85,41 +73,62 @@ export class StorePublisher {
     return {
       type: 'store',
       entries: shown.map((key) => [key, state.get(key) ?? '']),
-      writers: shown.map((key) => this.#written.get(key)?.writer ?? null),
-      parts: shown.map((key) => partsOf(state.get(key) ?? '', this.#written.get(key))),
+      writers: shown.map((key) => this.#writersOf(key, state.get(key) ?? '')),
       total: state.size,
       isCrowded: this.#isCrowded,
       clients: this.#service.clients,
     };
   }
 
+  /** The writers of `key` while it holds `value`. A snapshot may have replaced the value of the last command. */
+  #writersOf(key: string, value: string): EntryWriters {
+    const history = this.#written.get(key);
+    if (!history) return unknownWriters;
+    return history.value === value ? history.writers : { key: history.writers.key, value: null };
+  }
+
+  /** Without a log, replicas exchange whole values. So an append looks like a put that extends the value. */
   #noteTaken(command: StoreCommand, writer: MemberId): void {
     this.#isNew = true;
     if (!('value' in command)) return;
     const { key, value } = command;
-    this.#noteWrite(key, [value], { ok: true, value }, writer);
+    const before = this.#written.get(key);
+    let ofValue: ValueWriters = { value: writer };
+    if (before?.value === value) ofValue = { ...before.writers, ...ofValue };
+    else if (before?.value && value.startsWith(before.value))
+      ofValue = { ...ofValue, extension: { from: before.value.length, by: [] } };
+    this.#note(key, value, writer, ofValue);
   }
 
-  #noteWrite(key: string, brought: string[], { value }: Result, writer: MemberId | null): void {
-    const isWhole = value !== null && brought.includes(value);
-    const before = isWhole ? [] : (this.#written.get(key)?.texts ?? []);
-    const added = (isWhole ? [value] : brought).map((text) => ({ text, writer }));
-    this.#written.set(key, { writer, texts: [...before, ...added].slice(-textsMax) });
+  #noteApplied(command: StoreCommand, value: string | null, writer: MemberId | null): void {
+    if (value === null || !('value' in command)) return;
+    const { key } = command;
+    const isWhole = value === command.value;
+    // Whoever changes the value that a key holds has only quoted that key.
+    const isQuote = !isWhole || ('expected' in command && command.expected !== null);
+    const ofValue = isWhole ? { value: writer } : this.#appended(command, value, writer);
+    this.#note(key, value, isQuote ? null : writer, ofValue);
   }
-}
 
-/**
- * Attributes the parts of `value` to their writers, by matching the texts of commands from its end. An unmatched
- * beginning gets no writer, so nobody is blamed for another's text. Empty if the last writer wrote the whole value.
- */
-function partsOf(value: string, history: KeyHistory | undefined): ValuePart[] {
-  const parts: ValuePart[] = [];
-  let end = value.length;
-  for (const { text, writer } of history?.texts.toReversed() ?? []) {
-    if (text === '' || !value.endsWith(text, end)) continue;
-    parts.unshift([text.length, writer]);
-    end -= text.length;
+  /** The writers of `value`, after `writer` has added a text to its end. */
+  #appended(
+    added: { key: string; value: string },
+    value: string,
+    writer: MemberId | null,
+  ): ValueWriters {
+    // A value that no command has brought, such as a computed number, has no writer.
+    if (!writer || !value.endsWith(added.value)) return unknownWriters;
+    const start = value.length - added.value.length;
+    const before = this.#writersOf(added.key, value.slice(0, start));
+    // After a removal, screens show only the beginning of a long value.
+    if (added.value === '' || start >= lastWriteCharactersMax) return before;
+    const { from, by } = before.extension ?? { from: start, by: [] };
+    return { value: before.value, extension: { from, by: [...new Set([...by, writer])] } };
   }
-  if (end > 0) parts.unshift([end, null]);
-  return parts.length === 1 && parts[0]?.[1] === (history?.writer ?? null) ? [] : parts;
+
+  #note(key: string, value: string, keyWriter: MemberId | null, ofValue: ValueWriters): void {
+    const [first, last] = this.#written.get(key)?.writers.key ?? [];
+    const ofKey = [...new Set([first, keyWriter ?? last])].flatMap((id) => id ?? []);
+    this.#written.set(key, { value, writers: { ...ofValue, key: ofKey } });
+  }
 }

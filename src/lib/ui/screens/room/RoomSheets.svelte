@@ -60,7 +60,9 @@
       onSave={actions.saveRun}
     />
     {#if view.forensics?.exports}
-      <button type="button" onclick={actions.saveTranscript}>Save what was signed</button>
+      <button type="button" onclick={() => actions.saveTranscript() || onClose()}>
+        Save what was signed
+      </button>
     {/if}
     {#if header.facilitator}
       <div class="with-button">

@@ -63,8 +63,8 @@ export interface RoomActions extends FacilitatorActions, RoomMoveActions, Replic
   stepByHand(step: ManualStep): void;
   /** Checks whether the clients' history is linearizable. `local`: whether to include local reads. */
   startLinearizabilityCheck(local: boolean): void;
-  /** Saves everything that was signed in this epoch as a file. */
-  saveTranscript(): void;
+  /** Saves everything that was signed in this epoch as a file. If it cannot, the header's problem says why, and it returns `false`. */
+  saveTranscript(): boolean;
   /** Looks up a step of the space–time diagram in its replica's recording, to show the replica's state at that step. */
   readonly findStep: RecordedStepFinder;
   /** Saves the run as a file. */

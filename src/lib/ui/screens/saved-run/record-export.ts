@@ -11,7 +11,7 @@ import {
   createTextFilter,
   type UntrustedTextFilter,
 } from '#ui/cluster/model/untrusted/text-filter.ts';
-import { HiddenTexts } from './hidden-texts.ts';
+import { HiddenTexts, withShownNames } from './hidden-texts.ts';
 import { RecordAnonymizer } from './record-anonymizer.ts';
 
 /** Whether a tab has come late, if it sees `event` before any other steps. */
@@ -68,7 +68,7 @@ export class RecordExport implements ExportedRecord {
   hides(line: SavedRunLine): boolean {
     if (line.type !== 'life') return this.#hidden.isIn(line);
     const { genesis, base, source } = line;
-    const isRenamed = this.#hidden.renamed(genesis) !== genesis;
+    const isRenamed = withShownNames(genesis, this.#moderation) !== genesis;
     return isRenamed || this.#tainted.has(genesis.epoch) || this.#hidden.isIn([base, source]);
   }
 
@@ -82,7 +82,7 @@ export class RecordExport implements ExportedRecord {
   /** `event` as a screen would show it; `null` for a proof that cannot be shown. */
   #shown(event: ClusterEvent): ClusterEvent | null {
     if (event.type === 'epoch') {
-      const genesis = this.#hidden.renamed(event.genesis);
+      const genesis = withShownNames(event.genesis, this.#moderation);
       this.#epoch = genesis.epoch;
       this.#isRenamed = genesis !== event.genesis;
       return { ...event, genesis };

@@ -7,14 +7,33 @@ import {
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
 import type { ClusterRecord } from '#runtime/cluster/cluster-record.ts';
+import { withShownNames } from './hidden-texts.ts';
 import { RecordExport } from './record-export.ts';
 
-/** Saves what was signed in this epoch, for `npm run synod -- verify`. Does nothing if the protocol signs nothing. */
-export async function saveTranscript({
-  forensics,
-  signedConfig,
-  code,
-}: ScreenSession): Promise<void> {
+interface TranscriptSource {
+  readonly session: ScreenSession;
+  setProblem(problem: string): void;
+}
+
+/**
+ * Saves what was signed in this epoch, for `npm run synod -- verify`. Statements have only digests of commands. But each
+ * signature covers the genesis with its names, so no file can omit a hidden one. Then it says so, and returns `false`.
+ */
+export function saveTranscript(screen: TranscriptSource): boolean {
+  const { signedConfig, moderation } = screen.session;
+  const genesis = signedConfig?.roomConfig.genesis?.genesis;
+  if (genesis && withShownNames(genesis, moderation) !== genesis) {
+    screen.setProblem(
+      'Nothing was saved: each signature of this epoch covers a name that is now hidden. You can save the next epoch.',
+    );
+    return false;
+  }
+  void downloadTranscript(screen.session);
+  return true;
+}
+
+/** Does nothing if the protocol signs nothing. */
+async function downloadTranscript({ forensics, signedConfig, code }: ScreenSession): Promise<void> {
   const text = signedConfig && (await forensics.transcript(signedConfig));
   if (text === null) return;
   const epoch = signedConfig?.roomConfig.genesis?.genesis.epoch ?? 0;

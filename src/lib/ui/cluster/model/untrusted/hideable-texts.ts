@@ -2,32 +2,15 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
-import {
-  textFingerprintOf,
-  wholeValueFingerprintOf,
-} from '#runtime/room/moderation/moderation-config.ts';
-import {
-  joinValueParts,
-  valuePrefixesOf,
-  type ValuePartIndex,
-  type WrittenValuePart,
-} from '#runtime/room/moderation/value-parts.ts';
-import {
-  truncateText,
-  type ModeratedTextKind,
-  type TextAuthorship,
-} from '#runtime/room/moderation/writer-index.ts';
-import { memberNameTag, freeTextTag, storeValueTag } from './text-tags.ts';
+import { searchFingerprintOf } from '#runtime/room/moderation/hidden-text-search.ts';
+import { textFingerprintOf } from '#runtime/room/moderation/moderation-config.ts';
+import type { ModeratedTextKind, TextAuthorship } from '#runtime/room/moderation/writer-index.ts';
+import { memberNameTag, freeTextTag } from './text-tags.ts';
 
 /** The maximum number of rows. It matches the number of keys and values that a screen shows of the store. */
 const rowsMax = 400;
 /** The maximum number of writers named in one row. */
 const namedMax = 3;
-/**
- * The limit on store values that are hidden because they contain a hidden part. More would evict older hidden texts
- * from the room config.
- */
-const undividedMax = 16;
 
 /** One text that a facilitator can hide. Its strings contain tags of untrusted text. */
 export interface HideableText {
@@ -35,7 +18,7 @@ export interface HideableText {
   readonly kind: ModeratedTextKind;
   /** Names the writers: `by Eve`. Empty if they are unknown. */
   readonly by: string;
-  /** The fingerprints to hide: first the text's own, then those of its shortened forms and of values that contain it. */
+  /** The fingerprints to hide: first the text's own, then those of its shortened forms. */
   readonly fingerprints: readonly string[];
 }
 
@@ -43,13 +26,13 @@ const isShortened = ({ text }: TextAuthorship): boolean => text.length > 1 && te
 
 /**
  * Lists the texts that a facilitator can hide: keys and values (newest first), then free text that only one other
- * replica uses, then values with several parts.
+ * replica uses.
  */
 export function hideableTextsOf(
-  moderation: Pick<Moderation, 'writers' | 'valueParts' | 'lacksWriter'>,
+  moderation: Pick<Moderation, 'writers' | 'rules' | 'lacksWriter'>,
   self: MemberId,
 ): readonly HideableText[] {
-  const { writers, valueParts } = moderation;
+  const { writers, rules } = moderation;
   const all = writers.newest().filter(({ text }) => !moderation.lacksWriter(text));
   const data = all.filter(({ kind }) => kind !== 'words').slice(0, rowsMax);
   const words = all.filter(
@@ -62,72 +45,33 @@ export function hideableTextsOf(
       ? []
       : shortened.filter(({ text }) => whole.text.startsWith(text.slice(0, -1)));
   const forms = new Set(texts.flatMap(formsOf));
-  const containing = undividedByPart(valueParts);
-  const rows = texts
+  const fingerprintOf = (one: TextAuthorship): string => {
+    // The configs that 0.6.0 signed hide a text by its exact fingerprint.
+    const exact = textFingerprintOf(one.text);
+    if (rules.hidden.includes(exact)) return exact;
+    return searchFingerprintOf(one.text);
+  };
+  return texts
     .filter((one) => !forms.has(one))
     .map((one) => ({
       text: freeTextTag(one.text),
       kind: one.kind,
       by: writersText(one, self),
-      fingerprints: [
-        ...[one, ...formsOf(one)].map(({ text }) => textFingerprintOf(text)),
-        ...(containing.get(one.text) ?? []),
-      ],
+      fingerprints: [...new Set([one, ...formsOf(one)].map(fingerprintOf))],
     }));
-  return [...rows, ...joinedRows(valueParts, rows)];
-}
-
-/** Maps each part (truncated) to the fingerprints of the newest values that contain it. */
-function undividedByPart(valueParts: ValuePartIndex): Map<string, string[]> {
-  const byPart = new Map<string, string[]>();
-  for (const parts of valueParts.newest()) {
-    const fingerprint = wholeValueFingerprintOf(joinValueParts(parts));
-    for (const start of new Set(parts.map(({ text }) => truncateText(text)))) {
-      const found = byPart.get(start) ?? [];
-      if (found.length < undividedMax) byPart.set(start, [...found, fingerprint]);
-    }
-  }
-  return byPart;
-}
-
-/** A row for each value with several parts, unless the same text is among `others`. */
-function joinedRows(valueParts: ValuePartIndex, others: readonly HideableText[]): HideableText[] {
-  const listed = new Set(others.map(({ fingerprints }) => fingerprints[0]));
-  const rows: HideableText[] = [];
-  for (const parts of valueParts.newest()) {
-    const fingerprint = textFingerprintOf(joinValueParts(parts));
-    if (listed.has(fingerprint)) continue;
-    listed.add(fingerprint);
-    rows.push({ text: storeValueTag(parts), kind: 'value', by: '', fingerprints: [fingerprint] });
-  }
-  return rows;
-}
-
-/**
- * Finds values that contain hidden text but are not yet listed as hidden, as after an append. Returns their
- * fingerprints, to be added to the room config.
- */
-export function missingHiddenFingerprints({
-  valueParts,
-  rules,
-}: Pick<Moderation, 'valueParts' | 'rules'>): string[] {
-  const hidden = new Set(rules.hidden);
-  if (hidden.size === 0) return [];
-  const isHidden = (text: string): boolean => hidden.has(textFingerprintOf(text));
-  const isHiddenPart = ({ text, writer }: WrittenValuePart): boolean =>
-    isHidden(text) || (writer === null && hidden.has(wholeValueFingerprintOf(text)));
-  return valueParts
-    .newest()
-    .filter((parts) => parts.some(isHiddenPart) || valuePrefixesOf(parts).some(isHidden))
-    .map((parts) => wholeValueFingerprintOf(joinValueParts(parts)))
-    .filter((fingerprint) => !hidden.has(fingerprint))
-    .slice(0, undividedMax);
 }
 
 /** Names a text's writers. Any seat can forge such a claim, so an unconfirmed one also names its reporter. */
-function writersText({ claims }: TextAuthorship, self: MemberId): string {
-  const named = [...claims].flatMap(([writer, [witness, second]]) => {
-    if (writer === null || witness === undefined) return [];
+function writersText({ claims, extensions, quotes }: TextAuthorship, self: MemberId): string {
+  const witnesses = new Map(
+    [...claims].flatMap(([id, reporters]) => (id ? [[id, reporters] as const] : [])),
+  );
+  const add = (id: MemberId, reporter: MemberId): void =>
+    void witnesses.set(id, [...new Set([...(witnesses.get(id) ?? []), reporter])]);
+  for (const [reporter, { by }] of extensions) for (const id of by) add(id, reporter);
+  if (witnesses.size === 0) for (const [reporter, id] of quotes) add(id, reporter);
+  const named = [...witnesses].flatMap(([writer, [witness, second]]) => {
+    if (witness === undefined) return [];
     const isSure = second !== undefined || witness === self || witness === writer;
     return isSure
       ? memberNameTag(writer)

@@ -1,19 +1,19 @@
 /**
  * The moderation filter through which all names, keys and values reach a room's screen. It replaces their tags
- * (text-tags.ts) with the text, unless the facilitator has hidden it. After a guest was removed, it also hides any text
- * that is not known to come from an admitted person, because that guest may have written it. Text that the room writes
+ * (text-tags.ts) with the text. A text is shown or hidden whole: it is hidden if it contains one that the facilitator
+ * has hidden or, after a removal, if a removed guest may have written some of it. Text that the room writes
  * automatically is exempt from this second rule.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
-import { truncateText, indexedTextCharactersMax } from '#runtime/room/moderation/writer-index.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
+import { sanitizeInline, shorten } from '#protocols/shared/contract/display/words.ts';
+import { indexedTextCharactersMax } from '#runtime/room/moderation/writer-index.ts';
 import { withoutStackedMarks } from '#signaling/rules/names.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
 import {
-  textFingerprintOf,
-  wholeValueFingerprintOf,
-} from '#runtime/room/moderation/moderation-config.ts';
-import { valuePrefixesOf, type WrittenValuePart } from '#runtime/room/moderation/value-parts.ts';
+  HiddenTextSearch,
+  searchedCharactersMax,
+} from '#runtime/room/moderation/hidden-text-search.ts';
 import { mapParts } from '#ui/base/kit/map-parts.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
 import {
@@ -27,13 +27,13 @@ export const hiddenTextPlaceholder = '(hidden)';
 /** The size of the cache of filtered strings. The cache is needed because the store is drawn in every frame. */
 const stringsMax = 4_096;
 
+/** A text is cut to this length if its end may be hidden. A hidden text that begins in it is found by watchers too. */
+const safeCharactersMax = indexedTextCharactersMax - searchedCharactersMax;
+
 /** Copies plain data, and replaces its tags by text. Untagged parts and class instances are not copied. */
 export type UntrustedTextFilter = <T>(data: T) => T;
 
-type Source = Pick<
-  Moderation,
-  'rules' | 'names' | 'nameOf' | 'isAdmitted' | 'lacksWriter' | 'valueParts'
->;
+type Source = Pick<Moderation, 'rules' | 'names' | 'nameOf' | 'lacksWriter'>;
 
 /** Returns the filter for the current rules and names. It stays the same function while its results are valid. */
 export function createTextFilter(moderation: Source): () => UntrustedTextFilter {
@@ -47,7 +47,9 @@ export function createTextFilter(moderation: Source): () => UntrustedTextFilter 
 class Filter {
   readonly #moderation: Source;
   readonly #rules: ModerationRules;
-  readonly #hidden: ReadonlySet<string>;
+  readonly #search: HiddenTextSearch;
+  /** For each searched text, where a hidden one begins in it. */
+  readonly #found = new BoundedMap<string, number>(stringsMax);
   /** The members' names at the last check of the cache. While this table is unchanged, the check is skipped. */
   #names: Moderation['names'];
   /** The member names that appear in cached results. If one of them changes, the cache is invalid. */
@@ -62,7 +64,7 @@ class Filter {
     this.#moderation = moderation;
     this.#rules = moderation.rules;
     this.#names = moderation.names;
-    this.#hidden = new Set(this.#rules.hidden);
+    this.#search = new HiddenTextSearch(this.#rules.hidden);
   }
 
   /** Whether the cached results are still valid. Only used names count: members change often, and refiltering is slow. */
@@ -109,50 +111,18 @@ class Filter {
       if (this.#names.has(tag.id)) addVerbatimName(name);
       return name;
     }
-    const text = tag.type === 'text' ? this.#text(tag.text) : this.#value(tag.parts);
-    return withoutStackedMarks(text.replace(/\p{Bidi_Control}/gu, ''));
+    return withoutStackedMarks(this.#text(tag.text).replace(/\p{Bidi_Control}/gu, ''));
   }
 
   #text(text: string): string {
-    if (this.#isHidden(text)) return hiddenTextPlaceholder;
-    // Once a guest was removed, truncate long texts: writers are tracked only for a prefix, so that guest may have
-    // written the rest.
-    const isCut = this.#rules.hasRemoved && text.length > indexedTextCharactersMax;
-    return isCut ? `${truncateText(text)}…` : text;
-  }
-
-  #value(parts: readonly WrittenValuePart[]): string {
-    const prefixes = valuePrefixesOf(parts);
-    const filtered = parts.map(({ text, writer }, i) => {
-      // Harmless parts can add up to an offensive word. So hide a removed guest's part even if others wrote the same.
-      const isOfRemoved = parts.length > 1 && writer !== null && this.#hidesWriter(writer);
-      const hasHiddenPart = writer === null && this.#endsWithHiddenPart(prefixes[i] ?? '', text);
-      return isOfRemoved || hasHiddenPart ? hiddenTextPlaceholder : this.#text(text);
-    });
-    // A value that was hidden as a whole stays hidden when somebody appends to it.
-    const lastHidden = prefixes.findLastIndex((prefix) =>
-      this.#isListed(prefix, textFingerprintOf),
-    );
-    return (lastHidden < 0 ? '' : hiddenTextPlaceholder) + filtered.slice(lastHidden + 1).join('');
-  }
-
-  /** Whether `end`, the undivided end of `value`, holds a hidden part. The tab may have learnt its parts only later. */
-  #endsWithHiddenPart(value: string, end: string): boolean {
-    if (this.#hidden.size === 0) return false;
-    if (this.#isListed(value, wholeValueFingerprintOf)) return true;
-    const parts = this.#moderation.valueParts.partsIn(value, value.length - end.length);
-    return parts.some(({ text }) => this.#isListed(text, textFingerprintOf));
-  }
-
-  #isHidden(text: string): boolean {
-    return this.#moderation.lacksWriter(text) || this.#isListed(text, textFingerprintOf);
-  }
-
-  #hidesWriter(writer: MemberId): boolean {
-    return this.#rules.hasRemoved && !this.#moderation.isAdmitted(writer);
-  }
-
-  #isListed(text: string, fingerprint: (text: string) => string): boolean {
-    return this.#hidden.size > 0 && this.#hidden.has(fingerprint(text));
+    const at = this.#found.get(text) ?? this.#search.indexIn(text);
+    if (!this.#search.isEmpty) this.#found.set(text, at);
+    if ((at >= 0 && at < safeCharactersMax) || this.#moderation.lacksWriter(text))
+      return hiddenTextPlaceholder;
+    // Writers are known only for the beginning of a long text, and a report cuts it off, maybe within a hidden one.
+    const mayGoOn = this.#rules.hasRemoved
+      ? text.length >= indexedTextCharactersMax
+      : text.length === indexedTextCharactersMax && !this.#search.isEmpty;
+    return at >= 0 || mayGoOn ? shorten(text, safeCharactersMax) : text;
   }
 }

@@ -14,7 +14,6 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { type TraceBatch, traceBatchSchema } from '#runtime/host/trace-wire.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
-import type { ValuePartIndex } from '#runtime/room/moderation/value-parts.ts';
 import type {
   WriterClaim,
   ModeratedTextKind,
@@ -23,7 +22,7 @@ import type {
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import { markVerbatim } from './mark-verbatim.ts';
 import { schemaLiteralsOf, mapUntrustedText } from './schema-walk.ts';
-import { freeTextTag, storeValueTag } from './text-tags.ts';
+import { freeTextTag } from './text-tags.ts';
 
 type StoreEvent = Extract<SessionEvent, { type: 'store' }>;
 
@@ -51,11 +50,9 @@ function isProtocolWord(text: string): boolean {
 
 export class UntrustedTextTagger {
   readonly #writers: WriterIndex;
-  readonly #parts: ValuePartIndex;
 
-  constructor({ writers, valueParts }: Pick<Moderation, 'writers' | 'valueParts'>) {
+  constructor({ writers }: Pick<Moderation, 'writers'>) {
     this.#writers = writers;
-    this.#parts = valueParts;
   }
 
   /**
@@ -66,12 +63,26 @@ export class UntrustedTextTagger {
     if (event.type === 'store') return this.#store(event);
     if (event.type === 'settled')
       return { ...event, result: this.data(resultSchema, event.result, id) };
-    if (event.type === 'sent')
-      return { ...event, command: this.data(commandSchema, event.command, id, id) };
+    if (event.type === 'sent') {
+      const command = mapUntrustedText(commandSchema, event.command, (text, kind) => {
+        if (kind === 'quoted key' || kind === 'quoted value') this.#writers.noteOwnQuote(text);
+        return this.#tagMarked(text, kind, { writer: id, reporter: id });
+      });
+      return { ...event, command };
+    }
     if (event.type !== 'steps') return event;
     if (!run) throw new Error('a trace came without an epoch');
-    const schema = traceSchemaOf(run.setting.protocol);
-    return { ...event, batch: this.data(schema, event.batch, event.from) };
+    const { protocol } = run.setting;
+    const { isUnordered } = protocolNamed(protocol);
+    const batch = mapUntrustedText(traceSchemaOf(protocol), event.batch, (text, kind, named) => {
+      // Without a log, an append travels as a put of the whole value. Its beginning may be the text of somebody else.
+      const isBeginning = isUnordered && kind === 'value' && text.endsWith('…');
+      return this.#tagMarked(text, isBeginning ? 'quoted value' : kind, {
+        writer: named,
+        reporter: event.from,
+      });
+    });
+    return { ...event, batch };
   }
 
   /**
@@ -111,42 +122,38 @@ export class UntrustedTextTagger {
   }
 
   #tagMarked(text: string, kind: UntrustedTextKind, claim: WriterClaim): string {
-    const { reporter } = claim;
+    const { writer, reporter } = claim;
     switch (kind) {
       case 'key':
       case 'value':
         return this.#tag(text, kind, claim);
+      case 'quoted key':
+        return this.#tag(text, 'key', { writer: null, reporter, quotedBy: writer });
+      case 'quoted value':
+        return this.#tag(text, 'value', { writer: null, reporter, quotedBy: writer });
       case 'words':
         return this.#tag(text, kind, { writer: reporter, reporter });
       case 'result':
-        return storeValueTag(this.#parts.of(text));
+        return freeTextTag(text);
       case 'unknown':
         if (text === '' || isProtocolWord(text)) return text;
         // The reporter must not count as the writer: it may only have forwarded a guest's value.
         this.#writers.note(text, 'value', { writer: null, reporter });
-        return storeValueTag(this.#parts.of(text));
+        return freeTextTag(text);
     }
   }
 
   #store(event: StoreEvent): StoreEvent {
-    const reporter = event.from;
-    // Entries arrive newest first. Reverse them, so that their writers are recorded oldest first.
-    const entries = [...event.entries.entries()].reverse().map(([i, [key, value]]) => {
-      const lastWriter = event.writers[i] ?? null;
-      const keyTag = this.#tag(key, 'key', { writer: lastWriter, reporter });
-      const claims = event.parts?.[i]?.length
-        ? event.parts[i]
-        : [[value.length, lastWriter] as const];
-      const parts = this.#parts.divide(key, value, claims);
-      for (const { text, writer, isClaimed } of parts)
-        this.#writers.note(text, 'value', { writer: isClaimed ? writer : null, reporter });
-      return [keyTag, storeValueTag(parts)] as const;
+    this.#writers.noteStore(event, event.from);
+    const entries = event.entries.map(([key, value]) => {
+      markVerbatim(key);
+      return [freeTextTag(key), freeTextTag(value)] as const;
     });
-    return { ...event, entries: entries.reverse() };
+    return { ...event, entries };
   }
 
   #tag(text: string, kind: ModeratedTextKind, claim: WriterClaim): string {
-    if (text !== '') this.#writers.note(text, kind, claim);
+    this.#writers.note(text, kind, claim);
     if (kind !== 'words') markVerbatim(text);
     return freeTextTag(text);
   }

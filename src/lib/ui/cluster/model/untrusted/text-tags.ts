@@ -4,12 +4,11 @@
  * filter (text-filter.ts) replaces the tags on the way to the components.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { WrittenValuePart } from '#runtime/room/moderation/value-parts.ts';
 
 /** The delimiters of a tag. They are Unicode noncharacters, which are reserved for a program's internal use. */
 const open = '\ufdd0';
 const close = '\ufdd1';
-const tagPattern = /\ufdd0([ntv])([^\ufdd0\ufdd1]*)\ufdd1/g;
+const tagPattern = /\ufdd0([nt])([^\ufdd0\ufdd1]*)\ufdd1/g;
 
 /** Makes a placeholder tag that the text filter later replaces with the name of member `id`. */
 export const memberNameTag = (id: MemberId): string => `${open}n${id}${close}`;
@@ -18,19 +17,12 @@ export const memberNameTag = (id: MemberId): string => `${open}n${id}${close}`;
 export const freeTextTag = (text: string): string =>
   text === '' ? '' : `${open}t${encoded(text)}${close}`;
 
-/** Makes the placeholder tag for a value of the store. The tag records who wrote each part of the value. */
-export function storeValueTag(parts: readonly WrittenValuePart[]): string {
-  const body = parts.map(({ text, writer }) => `${encoded(text)}:${writer ?? ''}`).join(',');
-  return body === '' ? '' : `${open}v${body}${close}`;
-}
-
 export const hasUntrustedTextTags = (text: string): boolean => text.includes(open);
 
 /** A parsed tag. `isAlone` is true if the tag is the whole string rather than a part of a sentence. */
 export type UntrustedTextTag = { readonly isAlone: boolean } & (
   | { readonly type: 'name'; readonly id: MemberId }
   | { readonly type: 'text'; readonly text: string }
-  | { readonly type: 'value'; readonly parts: readonly WrittenValuePart[] }
 );
 
 export function replaceUntrustedTextTags(
@@ -40,17 +32,11 @@ export function replaceUntrustedTextTags(
   return sentence.replace(tagPattern, (whole, type: string, body: string) => {
     const isAlone = whole.length === sentence.length;
     if (type === 'n') return by({ type: 'name', id: body as MemberId, isAlone });
-    if (type === 't') return by({ type: 'text', text: decoded(body), isAlone });
-    return by({ type: 'value', parts: body.split(',').map(decodedPart), isAlone });
+    return by({ type: 'text', text: decoded(body), isAlone });
   });
 }
 
 const encoded = (text: string): string => encodeURIComponent(text.toWellFormed());
-
-function decodedPart(body: string): WrittenValuePart {
-  const [text = '', writer] = body.split(':');
-  return { text: decoded(text), writer: writer ? (writer as MemberId) : null };
-}
 
 function decoded(body: string): string {
   try {

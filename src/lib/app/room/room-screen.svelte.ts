@@ -299,6 +299,7 @@ export class RoomScreen {
         this.timeTravel.follow(event);
         break;
       case 'noted':
+      case 'otherStore':
       case 'stepped':
       case 'watched':
         return;

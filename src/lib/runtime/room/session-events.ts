@@ -12,7 +12,7 @@ import type { RoomConfigUpdate } from './config/config-store.ts';
 import type { ReplicaControlsEvent } from './member-replica-controls.ts';
 import type { EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import type { SummarizedStep } from '#runtime/host/trace.ts';
-import type { FaultDeclaration, LookBackMessage, MachineReport } from './messages.ts';
+import type { FaultDeclaration, LookBackMessage, MachineReport, StoreReport } from './messages.ts';
 import type { RollCallMessage } from './roll-call/messages.ts';
 
 /** Events of a session, for screens and tests. */
@@ -39,6 +39,8 @@ export type SessionEvent =
       readonly writers: readonly EntryWriters[];
       readonly total: number;
     }
+  /** The store of another replica, although this tab has one. No screen shows it: a facilitator learns its writers. */
+  | { readonly type: 'otherStore'; readonly from: ReplicaId; readonly report: StoreReport }
   | ReplicaControlsEvent
   | SettledCommand
   | Extract<EpochEvent, { type: 'watched' }>

@@ -467,8 +467,9 @@ export class RoomSession implements RoomHandle {
         this.relays.reported(from, message);
         return this.#emit({ type: 'machine', from, report: message });
       case 'store':
-        if (run.seated) this.moderation.writers.noteStore(message, from);
-        else this.#emit({ ...message, from });
+        this.#emit(
+          run.seated ? { type: 'otherStore', from, report: message } : { ...message, from },
+        );
     }
   }
 

@@ -114,11 +114,12 @@ if (isFullSize) {
       async (room, [ana, ben, cleo, dan]) => {
         await runCommand(room, dan, 'put RUDE = RUDE');
         await press(room, ana, 'Crash');
+        await runLoad(room, [ben], { inFlight: 1, durationMs: 4_000 });
         await runAll(room, [
           [ben, 'put story = once'],
           [cleo, 'append story = upon'],
         ]);
-        await runLoad(room, [ben], { inFlight: 1, durationMs: 5_000 });
+        await runLoad(room, [ben], { inFlight: 1, durationMs: 4_000 });
         await press(room, ana, 'Restart');
         await expectOnScreens(
           room,

@@ -35,6 +35,8 @@ const storedSchema = v.array(
   v.strictTuple([v.string(), v.picklist(['key', 'value']), v.array(storedClaimSchema)]),
 );
 
+type Entries = Extract<SessionEvent, { type: 'store' }>['entries'];
+
 const writersIn = ({ writer, extension }: StoredClaim): readonly MemberId[] => [
   ...(writer ? [writer] : []),
   ...(extension?.by ?? []),
@@ -56,8 +58,8 @@ export class TextReviewer {
   readonly #session: RoomSession;
   readonly #facilitator: Facilitator;
   readonly #proxyLog: ProxyLog;
-  /** The entries of the store that each seat has reported last, the newest report last. A tab with a seat gets only its own. */
-  readonly #stores = new Map<MemberId, Extract<SessionEvent, { type: 'store' }>['entries']>();
+  /** The entries that each seat has reported last. The newest report comes last. */
+  readonly #stores = new Map<MemberId, Entries>();
   #due: { readonly at: number; readonly timer: TimerHandle } | null = null;
   #removals = '';
   #storedVersion = 0;
@@ -86,17 +88,22 @@ export class TextReviewer {
   #onEvent(event: SessionEvent): void {
     const session = this.#session;
     if (event.type === 'epoch') this.#stores.clear();
-    if (event.type === 'store') {
-      if (event.from === session.id) this.#stores.clear();
-      this.#stores.delete(event.from);
-      this.#stores.set(event.from, event.entries);
-    }
+    if (event.type === 'store') this.#onStore(event.from, event.entries);
     if (!session.isFacilitator) return;
+    if (event.type === 'otherStore') {
+      session.moderation.writers.noteStore(event.report, event.from);
+      this.#onStore(event.from, event.report.entries);
+    }
+    if (event.type !== 'roomConfig') return;
     const before = this.#removals;
-    if (event.type === 'roomConfig') this.#removals = removalsOf(session);
-    const delayMs = before === this.#removals ? reviewMs : 0;
-    if (event.type === 'store' || event.type === 'roomConfig')
-      this.#schedule(delayMs + this.#turn * turnMs);
+    this.#removals = removalsOf(session);
+    this.#schedule((before === this.#removals ? reviewMs : 0) + this.#turn * turnMs);
+  }
+
+  #onStore(from: MemberId, entries: Entries): void {
+    this.#stores.delete(from);
+    this.#stores.set(from, entries);
+    if (this.#session.isFacilitator) this.#schedule(reviewMs + this.#turn * turnMs);
   }
 
   /** How many facilitators are ahead of this one, and present. */

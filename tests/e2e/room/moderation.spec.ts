@@ -72,6 +72,7 @@ test(
     await expectLinked(ana.page, 3);
     await startEpoch({ tabs: [ana, zoe, eve] });
     for (const { name } of [zoe, eve]) await expectNodeStatus(zoe.page, name, /./);
+    await writeKey(zoe.page, 'chat', 'hi');
     await sendCommand(eve.page, 'append chat = RUDE');
     await expectCommandDone(eve.page, 'append chat = RUDE');
     await press(zoe.page.getByLabel(/^Command,/));
@@ -80,7 +81,7 @@ test(
     await zoe.page.getByLabel('Key', { exact: true }).fill('chat');
     await zoe.page.getByLabel('Text to add').fill(' hello');
     await press(buttonNamed(zoe.page, 'Send append'));
-    await waitCommitted([ana, zoe], 'chat', 'RUDE hello');
+    await waitCommitted([ana, zoe], 'chat', 'hiRUDE hello');
     await writeKey(eve.page, 'RUDEKEY', 'RUDE VALUE');
     await writeKey(zoe.page, 'note', 'OOPS');
     await waitCommitted([ana, zoe], 'note', 'OOPS');
@@ -92,7 +93,7 @@ test(
     await press(buttonIn(ana.page, 'Remove RUDE NAME'));
     await expectNoTrace(ana.page, 'RUDE|OOPS');
     await expectNoTraceAnywhere(zoe.page, 'RUDE|OOPS');
-    await waitCommitted([zoe], 'chat', '(hidden) hello');
+    await waitCommitted([zoe], 'chat', '(hidden)');
   },
 );
 

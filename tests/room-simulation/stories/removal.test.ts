@@ -189,6 +189,31 @@ test('[T6] what a removed guest wrote from the hall is hidden on all screens, al
     await expectOnScreens(room, [wall, ben, cleo], storeOn, { ...honest, RUDE: 'RUDE' });
   }));
 
+test('[T6] a deputy’s removal hides what a guest wrote from the hall, also while the wall is away', () =>
+  inRoom(async (room, [wall, ben, cleo]) => {
+    void room.facilitatorActions.delegate(present(ben.memberId));
+    void room.facilitatorActions.setHall(true);
+    await room.pass(1_000);
+    const [first, second, student] = await enterWithKeys(room, 'Key', 3);
+    void room.facilitatorActions.remove(present(first).id);
+    await room.pass(2_000);
+    const long = 'honest '.repeat(11).trim();
+    present(student).guest.write({ key: 'mine', value: long });
+    await expectOnScreens(room, [cleo], storeOn, { mine: long });
+    const loggedOn = ({ view }: Person) => view?.seats[0]?.summary?.log.at(-1)?.batch.command;
+    expect(loggedOn(cleo)).toMatchObject({
+      value: expect.stringMatching(/^honest.*…$/) as unknown,
+    });
+    present(second).guest.write({ key: 'RUDE', value: 'RUDE' });
+    await expectOnScreens(room, [ben, cleo], storeOn, { mine: long, RUDE: 'RUDE' });
+    await room.pass(3_000);
+    wall.setNetwork('offline');
+    void present(ben.screen).facilitatorActions.remove(present(second).id);
+    await expectOnScreens(room, [ben, cleo], storeOn, { mine: long, '(hidden)': '(hidden)' });
+    wall.setNetwork('online');
+    await expectOnScreens(room, [wall, ben, cleo], storeOn, { mine: long, '(hidden)': '(hidden)' });
+  }));
+
 const codeOn = (room: SimulatedRoom, wall: Person) =>
   waitFor(room, screenWaitMsMax, () => wall.view?.rollCall?.code);
 const otherThan = (code: string): string => (code === '00000000' ? '00000001' : '00000000');

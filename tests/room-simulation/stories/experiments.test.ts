@@ -247,6 +247,17 @@ if (isFullSize) {
       expect(await lastSlideOf(workshop, room)).toHaveLength(5);
     }));
 
+  test('after a reload, the wall waits for a group that is not back yet', () =>
+    afterDeal('raft-liar', 4, async ({ phones }, room) => {
+      phones.forEach(lock);
+      room.founder.tab.reload();
+      const isUnderWay = () => room.founder.screen?.handle.coordinator.isUnderWay;
+      await room.pass(30_000);
+      expect(isUnderWay()).toBe(true);
+      await room.pass(45_000);
+      expect(isUnderWay()).toBe(false);
+    }));
+
   test('the lie stays with one person through reloads of its phone and of the wall, and a latecomer spoils nothing', () =>
     afterDeal('pbft-liar', 4, async (workshop, room) => {
       const liar = present(holderOf(workshop, 'lie'));

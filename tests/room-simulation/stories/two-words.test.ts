@@ -12,7 +12,7 @@ import { startFirstLie } from '../fuzzer/first-lie-check.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, runCommand, sendCommand } from './helpers/actions.ts';
-import { forensicsOn, ownLiarViewOn } from './helpers/evidence.ts';
+import { ownLiarViewOn } from './helpers/evidence.ts';
 import { gunzipText, replayFile, saveRun } from './helpers/saved-run.ts';
 import {
   convictedNamesOn,

@@ -16,7 +16,7 @@ export interface ProposalContents<Content = unknown> {
 }
 
 /** A larger batch does not travel with a proof, because every member would download it. */
-export const provedRequestsMax = 32;
+const provedRequestsMax = 32;
 
 export const isSmallContent = (contents: ProposalContents, content: unknown): boolean =>
   contents.batchOf(content).length <= provedRequestsMax;

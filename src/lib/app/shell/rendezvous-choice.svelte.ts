@@ -3,7 +3,6 @@ import type { PeerServerConfig } from '#runtime/room/entry/rendezvous.ts';
 import { loadPeerServerConfig } from '#runtime/room/entry/room-record.ts';
 import type { Seat } from '#runtime/room/seats/seats.ts';
 import { delay } from '#runtime/platform/clock.ts';
-import { iceHostOf } from '#signaling/rules/ice-address.ts';
 import { parseRoomCode } from '#signaling/rules/messages.ts';
 import {
   parseFounderId,
@@ -13,7 +12,7 @@ import {
   roomHash,
   rendezvousFor,
 } from '#ui/base/addresses/addresses.ts';
-import { peerServerHostsOf } from '#ui/base/addresses/peer-server-params.ts';
+import { foreignIceHostsOf, peerServerHostsOf } from '#ui/base/addresses/peer-server-params.ts';
 import { SiteAddress } from '#ui/base/addresses/site-address.svelte.ts';
 import { blockedSocketsText } from '#ui/base/kit/text/notices.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
@@ -109,9 +108,7 @@ export class RendezvousChoice {
   /** The hosts besides this site that a room contacts. `named` are the STUN and TURN servers that our own server names. */
   thirdParties(named: readonly RTCIceServer[]): readonly string[] {
     if (this.place !== null) return peerServerHostsOf(this.place, this.#platform.href());
-    const own = this.site.allUrls.map((url) => new URL(url).hostname);
-    const hosts = named.flatMap(({ urls }) => urls).map(iceHostOf);
-    return [...new Set(hosts)].filter((host) => !own.includes(host));
+    return foreignIceHostsOf(named, this.site.allUrls);
   }
 
   /** The message to show while reconnecting to the server. `why` is the server's reason, or empty if it gave none. */

@@ -24,6 +24,7 @@ import {
   type LessonRecord,
   type LessonReport,
   type LessonRun,
+  type TopScores,
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
 import { LessonParticipant } from '#features/workshop/lessons/participant/participant.ts';
@@ -180,7 +181,14 @@ export class RoomLessons implements LessonActions {
 
   /** What the screens show when the workshop is over. */
   get summary(): WorkshopSummaryView {
-    return workshopSummaryOf(this.past, this.workshop?.isScored ? this.workshop.topScores : null);
+    return workshopSummaryOf(this.past, this.#topScores);
+  }
+
+  /** Only the presenter's tab recounts after a removal, and it may be away. */
+  get #topScores(): TopScores | null {
+    const { workshop, handle } = this;
+    if (!workshop?.isScored) return null;
+    return workshop.topScores.filter(({ id }) => !handle.moderation.isRemoved(id));
   }
 
   /** The title of the lecturer's own agenda; empty without one. */
@@ -419,7 +427,7 @@ export class RoomLessons implements LessonActions {
     if (participant) this.#storedParticipant.save(participant.savedState);
     this.#report(presenter, participant?.report ?? emptyLessonReport);
 
-    const topScores = this.workshop?.isScored ? this.workshop.topScores : null;
+    const topScores = this.#topScores;
     const unnamed = lesson && run && publicLessonView(lesson, run, this.#progress, topScores);
     const present = unnamed
       ? withMentionsResolved(withLiveScene(unnamed, this.#liveScene), this.nameOf)

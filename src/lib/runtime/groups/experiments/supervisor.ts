@@ -10,13 +10,17 @@ import { advanceTrial } from './trial.ts';
 
 /** After this time no group is waited for any more, in ms. It is enough for four crashes without a press. */
 const tryMsMax = 180_000;
-/** A group is not waited for if none of its members has reported for this long, in ms. A new coordinator has no reports yet. */
+/** A group is not waited for if none of its members has reported for this long, in ms. */
 const silentMsMax = 10_000;
+/** The same for a group that this coordinator has not heard yet. After a reload, its phones must first link again. */
+const unheardMsMax = 60_000;
 
 export class ExperimentSupervisor {
   /** Since when each state has lasted, by a key that names the state and its try or room. */
   #since = new Map<string, number>();
   #before = new Map<string, number>();
+  /** The numbers of the groups that have been silent in every review. */
+  #unheard: readonly number[] | null = null;
 
   /**
    * Advances the trial of each group, and re-forms those that are stuck.
@@ -31,6 +35,9 @@ export class ExperimentSupervisor {
     const { experiment, split, tries, groups } = editor.table;
     this.#before = this.#since;
     this.#since = new Map();
+    const silent = pictures.flatMap(({ number, state }) => (state === 'silent' ? number : []));
+    const unheard = silent.filter((number) => this.#unheard?.includes(number) ?? true);
+    this.#unheard = unheard;
     if (!experiment) return pictures;
     const isLate = this.#lasted(`try ${split} ${tries}`, context.now) >= tryMsMax;
     let isUnderWay = false;
@@ -41,7 +48,7 @@ export class ExperimentSupervisor {
       else editor.recordTrial(group, trial);
       if (group.trial.outcome) return { ...picture, isDone: true };
       const silentMs = picture.state === 'silent' ? this.#lasted(group.code, context.now) : 0;
-      isUnderWay ||= silentMs < silentMsMax;
+      isUnderWay ||= silentMs < (unheard.includes(picture.number) ? unheardMsMax : silentMsMax);
       return picture;
     });
     editor.setUnderWay(isUnderWay && !isLate);

@@ -26,3 +26,13 @@ export function peerServerHostsOf({ server, ice }: PeerServerConfig, page: strin
     return [];
   }
 }
+
+/** The hosts of `servers` that are not among those of `ownUrls`. */
+export function foreignIceHostsOf(
+  servers: readonly RTCIceServer[],
+  ownUrls: readonly string[],
+): readonly string[] {
+  const own = ownUrls.map((url) => new URL(url).hostname);
+  const hosts = servers.flatMap(({ urls }) => urls).map(iceHostOf);
+  return [...new Set(hosts)].filter((host) => !own.includes(host));
+}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+  import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { LiarView } from './forensics.ts';
   import {
@@ -28,12 +29,21 @@
   // The cards keep their order if the leader changes while somebody reads them.
   const role = { isLeader: untrack(() => isLeader) };
   const lies = $derived(menu({ n: liar.n, f: liar.f, liarCount: liar.otherLiars + 1, ...role }));
-  let what = $state(untrack(() => lies[0]?.id ?? ''));
-  let showsAll = $state(false);
+  const first = untrack(() => ({
+    what: lies[0]?.id ?? '',
+    showsAll: false,
+    victims: [] as number[],
+    accomplices: [] as number[],
+  }));
+  const draft = new SheetDraft(
+    'lie',
+    () => first,
+    () => [lies.map(({ id }) => id).sort(), liar.others.map(({ place, name }) => [place, name])],
+  );
+  const { what, showsAll, ...picked } = $derived(draft.fields);
   const shown = $derived(
     lies.filter(({ id }, i) => i < frontLiesCount || (!showsAll && id === what)),
   );
-  const picked = $state({ victims: [] as number[], accomplices: [] as number[] });
   const parties = [
     ['victims', 'Lie to (mark nobody to let the lie choose)'],
     ['accomplices', 'Lie together with'],
@@ -41,13 +51,27 @@
 
   function start() {
     const chosen = lies.find(({ id }) => id === what);
-    if (chosen) onBehave(lyingWith(liar, chosen, picked));
+    if (!chosen) return;
+    const behaviours = lyingWith(liar, chosen, picked);
+    draft.clear();
+    onBehave(behaviours);
+  }
+
+  function mark(party: keyof typeof picked, place: number, isOn: boolean) {
+    const others = picked[party].filter((one) => one !== place);
+    draft.change({ [party]: isOn ? [...others, place].sort((a, b) => a - b) : others });
   }
 </script>
 
 {#snippet card({ id, title, forecast, isProvable }: LieMenuItem, radioName: string)}
   <label class:chosen={id === what}>
-    <input type="radio" name={radioName} value={id} bind:group={what} />
+    <input
+      type="radio"
+      name={radioName}
+      value={id}
+      checked={id === what}
+      onchange={() => draft.change({ what: id })}
+    />
     <span class="words">
       <strong><Text value={title} /></strong>
       {#if liar.lying.some((lie) => lie.what === id)}<span class="tone-fail">on</span>{/if}
@@ -65,7 +89,11 @@
         <legend><Text value={words} /></legend>
         {#each liar.others as { place, name, lies } (place)}
           <label class="checkable">
-            <input type="checkbox" value={place} bind:group={picked[party]} />
+            <input
+              type="checkbox"
+              value={place}
+              bind:checked={() => picked[party].includes(place), (isOn) => mark(party, place, isOn)}
+            />
             <span>
               <span translate="no">{name}</span><Text value={lies ? ', who lies too' : ''} />
             </span>
@@ -97,7 +125,11 @@
     {:else}
       <p class="small tone-unknown" role="status"><Text value={liar.refusedBecause} /></p>
     {/if}
-    <button type="button" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
+    <button
+      type="button"
+      aria-expanded={showsAll}
+      onclick={() => draft.change({ showsAll: !showsAll })}
+    >
       <Text value={showsAll ? 'Fewer lies' : 'More lies'} />
     </button>
   </div>

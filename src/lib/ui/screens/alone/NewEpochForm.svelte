@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { votersMinOf } from '#protocols/shared/contract/switches.ts';
   import { families, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+  import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { nextClusterSetup } from './next-cluster.ts';
   import { simulatedMemberNames } from './scenarios.ts';
@@ -11,9 +12,14 @@
   /** The form that starts another simulated cluster. The current one stays available in the list of branches. */
   const { cluster, onClose }: { cluster: SimulatedCluster; onClose: () => void } = $props();
   const { protocol, profile, switches, roster } = untrack(() => cluster.timeline.genesis);
-  let rules = $state<EpochRules<ProtocolName>>({ protocol, profile, switches, bug: null });
-  let wanted = $state(Math.min(roster.length, simulatedMemberNames.length));
-  let isCarried = $state(true);
+  const current: EpochRules<ProtocolName> = { protocol, profile, switches, bug: null };
+  const size = Math.min(roster.length, simulatedMemberNames.length);
+  const draft = new SheetDraft(
+    'simulated-cluster',
+    () => ({ rules: current, wanted: size, isCarried: true }),
+    () => [current, size],
+  );
+  const { rules, wanted, isCarried } = $derived(draft.fields);
   const next = $derived(protocolNamed(rules.protocol));
   const votersMin = $derived(votersMinOf(next, rules.switches));
   const nodes = $derived(Math.max(votersMin, wanted));
@@ -28,20 +34,33 @@
     const written = next.instances
       ? {}
       : { entries: cluster.carriedStore?.entries.toReversed() ?? [] };
-    const plan = { ...$state.snapshot(rules), nodes, ...written };
+    const plan = { ...rules, nodes, ...written };
     void cluster.open(nextClusterSetup(cluster, rules.protocol, plan));
+    draft.clear();
     onClose();
   }
 </script>
 
 <label>
   <Text value="Replicas: {nodes}" />
-  <input type="range" min={votersMin} max={simulatedMemberNames.length} bind:value={wanted} />
+  <input
+    type="range"
+    min={votersMin}
+    max={simulatedMemberNames.length}
+    bind:value={() => wanted, (chosen) => draft.change({ wanted: chosen })}
+  />
 </label>
-<RulesPicker bind:rules {families} seats={nodes} />
+<RulesPicker
+  bind:rules={() => rules, (chosen) => draft.change({ rules: chosen })}
+  {families}
+  seats={nodes}
+/>
 {#if store}<div class="cards">
     <label>
-      <input type="checkbox" bind:checked={isCarried} />
+      <input
+        type="checkbox"
+        bind:checked={() => isCarried, (isOn) => draft.change({ isCarried: isOn })}
+      />
       <Text
         value={next.instances
           ? `Keep the keys and values that ${store.holder} holds for a later cluster`

@@ -47,6 +47,8 @@ export interface SimulationSetup {
   readonly at: 'running' | 'start' | 'end';
   /** The machine whose controls are shown first; 0 by default. */
   readonly machine?: number;
+  /** A warning to show when the cluster opens. */
+  readonly warning?: string;
   /** The digest that the script's end had when it was shared. If it has another now, the cluster warns. */
   readonly endDigest?: string | undefined;
   /** The view that shows what the link is about. */
@@ -181,7 +183,7 @@ export class SimulatedCluster {
   /** Starts a new epoch from `setup`. Before the first epoch has started, only `progress` and `problem` may be read. */
   open(setup: SimulationSetup | Promise<SimulationSetup>): Promise<void> {
     return this.#change(async () => {
-      const { scenario, at, machine = 0, endDigest, view, check } = await setup;
+      const { scenario, at, machine = 0, warning = '', endDigest, view, check } = await setup;
       const { script, versions } = scenario;
       await check?.({ signal: this.#work.signal, onProgress: (share) => (this.progress = share) });
       const timeline = await this.#simulate(
@@ -203,7 +205,7 @@ export class SimulatedCluster {
       this.timeTravel.closeBar();
       this.timeTravel.rate = script.world.pace ? 1 : 0.1;
       this.isByHand = this.frame.isFrozen && !scenario.showsPicture;
-      this.problem = endsOtherwise(timeline, endDigest) ? otherEndWarning : '';
+      this.problem = endsOtherwise(timeline, endDigest) ? otherEndWarning : warning;
       if (at === 'running') this.timeTravel.toggle();
     });
   }

@@ -115,7 +115,8 @@ export class Homework {
     const solved = this.agenda.items.flatMap((item, index) =>
       item.type === 'scenario' && isScenarioSolved(item.protocol, item.name) ? index : [],
     );
-    this.progress = { ...this.progress, done: [...new Set([...done, ...solved])] };
+    const added = solved.filter((index) => !done.includes(index));
+    this.progress = { ...this.progress, done: [...done, ...added] };
   }
 
   /** The saved answer to the question at `step` of the current item. */

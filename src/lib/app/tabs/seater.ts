@@ -7,7 +7,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
-import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
+import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
 import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';

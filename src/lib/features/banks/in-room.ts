@@ -2,7 +2,7 @@
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ProgramCommand } from '#protocols/shared/programs/program.ts';
-import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
+import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import type { ActivityChannel } from '#runtime/room/router.ts';
 import { runClientProgram } from '#runtime/room/run-client-program.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';

@@ -32,6 +32,7 @@ import {
 } from './messages.ts';
 import { RollCallAnswer, type RollCallStep } from './roll-call.ts';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
+import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 
 export interface HallGuestOptions<View extends HallContent> {
   /** A connection that has not joined the hall yet: the guest learns its room from the `inHall` event. */
@@ -138,7 +139,8 @@ export class HallGuest<View extends HallContent = HallContent> {
   #room: RoomIdentity | null = null;
   #host: HostChannel | null = null;
   #timer: TimerHandle | null = null;
-  #status = { isDue: true, sentAt: -Infinity, paidUntil: -Infinity };
+  #status = { isDue: true, sentAt: -Infinity };
+  readonly #statusLimiter = new RateLimiter(statusRate.burst * statusRate.everyMs);
   #wroteAt = -Infinity;
   /** When the hand was raised, in ms since 1970; `null` if it is down. Each `status` carries this value. */
   #hand: number | null = null;
@@ -371,18 +373,18 @@ export class HallGuest<View extends HallContent = HallContent> {
   }
 
   #sendStatusIfDue(host: HostChannel, now: number): void {
-    const { isDue, sentAt, paidUntil } = this.#status;
+    const { isDue, sentAt } = this.#status;
     const { own, groupOrder } = this.#state;
     const vote = this.#openVote;
     const isWaiting = this.#isWriting || (vote !== null && !isSame(vote, own.vote));
     if (!isDue && now - sentAt < (isWaiting ? retryMs : refreshMs)) return;
-    if (paidUntil - now > statusRate.burst * statusRate.everyMs) return;
+    if (!this.#statusLimiter.isOpen(now)) return;
     const { isWatching = false } = this.#options;
     const group = this.#groupStatus?.split === groupOrder?.id ? this.#groupStatus : null;
     const status = { state: host.stateCount, vote, hand: this.#hand, isWatching };
     if (!host.send({ type: 'status', ...status, ...(group && { group }) })) return;
-    const paid = Math.max(paidUntil, now) + statusRate.everyMs;
-    this.#status = { isDue: false, sentAt: now, paidUntil: paid };
+    this.#statusLimiter.spend(statusRate.everyMs, now);
+    this.#status = { isDue: false, sentAt: now };
   }
 
   /**

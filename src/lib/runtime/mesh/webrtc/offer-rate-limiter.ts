@@ -2,7 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
-import { RateLimiter } from '../rate-limiter.ts';
+import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import { meshLimits } from '../limits.ts';
 
 const rates = {

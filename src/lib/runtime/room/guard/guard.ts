@@ -8,7 +8,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { unpackedSizeOf } from '#runtime/host/packing.ts';
-import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
+import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import type { Clock } from '#runtime/platform/clock.ts';

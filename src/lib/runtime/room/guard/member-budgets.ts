@@ -6,7 +6,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { schemaMismatchError } from '#runtime/host/wire.ts';
-import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
+import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Clock } from '#runtime/platform/clock.ts';

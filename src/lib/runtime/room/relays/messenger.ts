@@ -11,7 +11,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { KeyCheck } from '#runtime/host/crypto/key-check.ts';
-import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
+import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import type { HelloSigner, HelloVerifier } from '#runtime/mesh/hello.ts';
 import type { MeshTransport, FrameSection } from '#runtime/mesh/transport.ts';
 import type { Clock } from '#runtime/platform/clock.ts';

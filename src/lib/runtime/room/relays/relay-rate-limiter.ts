@@ -6,7 +6,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
+import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import { guardBurstMs, guardQueueMs, relayCostMsOf } from '../guard/guard.ts';
 import type { ClassifiedSection } from '../guard/sections.ts';
 import type { MessageType } from '../guard/message-table.ts';

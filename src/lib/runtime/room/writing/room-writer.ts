@@ -10,7 +10,7 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { policySignerOf } from '#signaling/rules/signed-policy.ts';
 import { automaticWrite } from '#runtime/controls/sample-commands.ts';
-import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
+import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { RoomConfigUpdate } from '../config/config-store.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';

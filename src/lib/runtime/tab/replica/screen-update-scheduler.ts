@@ -10,7 +10,7 @@ import { unpackedSizeOf } from '#runtime/host/packing.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { TraceDetail } from '#runtime/host/trace-wire.ts';
 import { summarizeReplica } from '#runtime/host/replica-summary.ts';
-import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
+import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import { StorePublisher } from './store-publisher.ts';
 import { TracePublisher } from './trace-publisher.ts';
 import type { EpochConfig, FromReplicaWorker } from '../worker-messages.ts';

@@ -1,7 +1,7 @@
 /** Tracks the members that report to the event log: their names, how far they are trusted, and their rate limits. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import { RateLimiter } from '#runtime/mesh/rate-limiter.ts';
+import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';
 
 /**

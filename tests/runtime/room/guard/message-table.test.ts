@@ -87,11 +87,13 @@ test('[T3] every list, text and number of every row has a bound', () => {
     };
     return Object.entries(schemas).flatMap(([type, schema]) => unboundedFieldsIn(schema, type));
   });
-  // The archive of evidence checks these with the protocol's `statement`, in lists of bounded length.
+  // The archive of evidence checks these with the protocol's schemas, in lists of bounded length.
   expect([...new Set(unbounded)]).toEqual([
     'evidence.evidence: unknown',
+    'evidence.contents[]: unknown',
     'certificate.votes: unknown',
     'fork.sides[].votes: unknown',
     'fork.grounds: unknown',
+    'fork.contents[]: unknown',
   ]);
 });

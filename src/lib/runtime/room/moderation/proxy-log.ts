@@ -38,10 +38,10 @@ export function trimWrites(writes: readonly ProxiedCommand[]): ProxiedCommand[] 
     .slice(-writesMax);
 }
 
-/** The texts of `command` that its sender has written, and not only quoted. A write may create its key. */
-const textsOf = (command: Command): readonly string[] =>
+/** The texts of `command` that its sender has written, and not only quoted. */
+const textsOf = (command: Command, createsKey: boolean): readonly string[] =>
   fieldsOf(command.op)
-    .filter(({ kind, isQuote }) => !isQuote || (kind === 'key' && 'value' in command))
+    .filter(({ kind, isQuote }) => !isQuote || (kind === 'key' && createsKey))
     .map(({ name }) => commandFieldValue(command, name))
     .filter((field) => typeof field === 'string');
 
@@ -82,13 +82,23 @@ export class ProxyLog {
 
   /** Records that this tab's client sends `command` on behalf of a hall guest or of its own user. */
   note(command: Command, writer: MemberId): void {
-    const texts = textsOf(command);
+    const createsKey = this.#mayCreateKey(command);
+    const texts = textsOf(command, createsKey);
     if (texts.every(isSampleText)) return;
-    const inLogs = textsOf(shortenCommand(command)).filter((text) => !texts.includes(text));
+    const inLogs = textsOf(shortenCommand(command), createsKey).filter(
+      (text) => !texts.includes(text),
+    );
     this.#writes.push([writer, ...[...texts, ...inLogs].map(textFingerprintOf)]);
     if (this.#isFlushDue) return;
     this.#isFlushDue = true;
     this.#session.clock.setTimeout(() => this.#flush(), flushMs);
+  }
+
+  /** An `append`, or a `cas` that expects no value, creates its key, unless somebody has written that before. */
+  #mayCreateKey(command: Command): boolean {
+    if (command.op !== 'append' && (command.op !== 'cas' || command.expected !== null))
+      return false;
+    return this.#session.moderation.writers.of(command.key, new Set()).length === 0;
   }
 
   #flush(): void {

@@ -216,9 +216,12 @@ export class WriterIndex {
     return judge(Math.min(whole.length, indexedTextCharactersMax));
   }
 
-  /** Records a text that this tab's own user has quoted in a command. */
+  /** Records a text that this tab's own user quotes in a command, unless the user may have copied it from the screen. */
   noteOwnQuote(text: string): void {
-    this.#ownQuotes.set(text, true);
+    const isKnown = [...this.#reporters.values()].some(({ texts }) =>
+      texts.has(truncateText(text)),
+    );
+    if (!isKnown) this.#ownQuotes.set(text, true);
   }
 
   /** Whether only this tab's own user is known to have typed `text`, such as the key of a `get` that found nothing. */

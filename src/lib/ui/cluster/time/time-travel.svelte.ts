@@ -27,6 +27,8 @@ export type PlaybackRate = (typeof playbackRates)[number];
 const stepMs = 100;
 /** The facilitator's screen broadcasts its position at most this often, in ms: dragging changes it all the time. */
 const broadcastMs = 250;
+/** The shared view is sent again after this time, in ms, for a screen that has opened since. */
+const repeatMs = 2_000;
 
 /** Controls the time of a simulated cluster, which is simulated only as far as the user has watched. */
 export interface SimulatedTimeControl {
@@ -76,6 +78,7 @@ export class TimeTravel {
   #moment: HistoryMoment | undefined;
   #stopPlaying: (() => void) | undefined;
   #broadcastTimer: TimerHandle | undefined;
+  #repeatTimer: TimerHandle | undefined;
   /** The id of the tour (a facilitator's shared view of the past) that this screen's user has left. */
   #left = 0;
   #tour = 0;
@@ -234,6 +237,7 @@ export class TimeTravel {
   close(): void {
     this.#stopPlaying?.();
     if (this.#broadcastTimer !== undefined) this.#pageClock.clear(this.#broadcastTimer);
+    if (this.#repeatTimer !== undefined) this.#pageClock.clear(this.#repeatTimer);
   }
 
   /** Stops following the facilitator's screen, because the person here has chosen a position. */
@@ -301,6 +305,10 @@ export class TimeTravel {
         agoMs,
         percent: this.clock.rate * 100,
       });
+      if (this.#repeatTimer !== undefined) this.#pageClock.clear(this.#repeatTimer);
+      this.#repeatTimer = this.#pageClock.setTimeout(() => {
+        if (this.picture) this.#broadcastSoon();
+      }, repeatMs);
     }, broadcastMs);
   }
 }

@@ -91,6 +91,16 @@ test('Start lying is in sight in small windows, also among all lies, which have 
     await expect(lies.getByRole('radio', { name: 'Vote with a false share' })).toBeVisible();
     await expect(lies).not.toContainText(/\b(G|HB|MU)\d+\b/);
     await expect(buttonNamed(page, 'Start lying')).toBeInViewport({ ratio: 1 });
+
+    // The choice outlasts the sheet.
+    const chosen = lies.getByRole('radio', { checked: true });
+    const id = await chosen.inputValue();
+    await page.keyboard.press('Escape');
+    await press(controlButton(page, 'Lie…'));
+    await press(buttonNamed(page, 'Other lies'));
+    await expect(chosen).toHaveValue(id);
+    await lies.getByRole('radio').first().press('Space');
+    await press(buttonNamed(page, 'Fewer lies'));
     await page.keyboard.press('Escape');
   }
 });

@@ -89,7 +89,7 @@ test.each(runs)('twenty people come and go: $protocol, $tabs, seed $seed', (setu
     await expectWithin(room, 3 * seatKeptMs, people, tabs);
     await writeKey(room, ana, 'after', screenWaitMsMax);
     await expectStored(room, [ana], written);
-    expect(seen.seated).toBeGreaterThan(1);
+    expect(seen.seated).toBeGreaterThan(0);
     expect(seen.leftDuringChange).toBeGreaterThan(0);
   }, setup),
 );

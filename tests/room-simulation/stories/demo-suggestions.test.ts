@@ -206,6 +206,7 @@ test('a guest neither holds the line back by a crash or by new lies, nor makes i
     room.shareLink();
     addYourPhone(ana);
     const zoe = await seatPhone(room, 'Zoe');
+    await waitFor(room, screenWaitMsMax, () => labelOn(ana));
     await followSuggestion(room, ana);
     await expectOnScreens(room, [ana], labelOn, 'Crash the leader');
     await startLying(room, zoe, { what: genericLie.silentToAll });

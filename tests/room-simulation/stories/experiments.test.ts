@@ -251,7 +251,8 @@ if (isFullSize) {
     afterDeal('raft-liar', 4, async ({ phones }, room) => {
       phones.forEach(lock);
       room.founder.tab.reload();
-      const isUnderWay = () => room.founder.screen?.handle.coordinator.isUnderWay;
+      const isUnderWay = () =>
+        room.founder.tab.app?.screens.members[0]?.handle.coordinator.isUnderWay;
       await room.pass(30_000);
       expect(isUnderWay()).toBe(true);
       await room.pass(45_000);

@@ -38,7 +38,9 @@ const results = {
   // A false leader that lacks a committed entry also makes its victims stop.
   'election or harm': {
     words: /(Nobody leads|leads|You lead) now\.|detected false data/,
-    isTrue: hasNewTerm,
+    isTrue: (cast: Cast) =>
+      hasNewTerm(cast) ||
+      viewOf(cast.other).seats.some(({ summary }) => summary?.role === 'stopped'),
   },
   'no harm': {
     words: /^You [^.]*\. The others go on\./,

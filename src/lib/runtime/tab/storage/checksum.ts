@@ -1,5 +1,5 @@
 /** Two checksums: CRC-32 for bytes (IEEE 802.3, reflected 0xEDB88320, as in zlib), and a fast one for JSON values. */
-import CRC32 from 'crc-32';
+import crc from 'crc-32';
 
 const encoder = new TextEncoder();
 
@@ -9,7 +9,7 @@ export function crc32OfText(text: string): number {
 }
 
 /** The CRC-32 as an unsigned integer. It detects any single burst error of up to 32 bits, but not tampering. */
-export const crc32 = (bytes: Uint8Array): number => CRC32.buf(bytes) >>> 0;
+export const crc32 = (bytes: Uint8Array): number => crc.buf(bytes) >>> 0;
 
 /**
  * A checksum that is equal for values with equal JSON. It detects mistakes, not tampering. It has 30 bits, because

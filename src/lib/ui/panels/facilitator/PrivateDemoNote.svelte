@@ -14,7 +14,11 @@
       <p>Other devices need this site’s server, which does not answer now.</p>
     {:else}
       {#if demo.thirdParties.length > 0}
-        <p>To find other devices, it will contact these servers. They learn your IP address.</p>
+        <p>
+          <Text
+            value="To find other devices, it will contact these servers. They learn your IP address."
+          />
+        </p>
         <ul class="mono" translate="no">
           {#each demo.thirdParties as host (host)}<li>{host}</li>{/each}
         </ul>

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import { lieGroupsOf, type LieMenuItem } from './lie-and-bug-menus.ts';
@@ -14,7 +14,12 @@
   }
   const { lies, chosen, card }: Props = $props();
   const group = $props.id();
-  let openTitle = $state<string | null>(null);
+  let openTitle = $state(
+    untrack(
+      () =>
+        lieGroupsOf(lies).find((one) => one.lies.some(({ id }) => id === chosen))?.title ?? null,
+    ),
+  );
 
   const reveal = (groups: HTMLElement) => groups.scrollIntoView({ block: 'start' });
 </script>

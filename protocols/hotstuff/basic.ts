@@ -28,8 +28,12 @@ export function committedBy(certified: Node, phase: Phase): Node | null {
   return phase === 'commit' ? certified : null;
 }
 
-/** Prepare phase: a leader waits for n − f NEW-VIEWs. The leader of view 1 waits for none. */
-export function mayPropose({ view, newViews, setting }: HotStuffState): boolean {
+/**
+ * Prepare phase: a leader waits for n − f NEW-VIEWs. The leader of view 1 waits for none. In a linear view change, the
+ * timeouts are the NEW-VIEWs: they name their senders' highest certificates (C31).
+ */
+export function mayPropose({ view, newViews, highTC, setting }: HotStuffState): boolean {
+  if (setting.pacemaker === 'linear' && highTC !== null) return true;
   const senders = [...newViews.values()].filter((senderView) => senderView === view);
   return view === 1 || senders.length >= quorumOf(setting);
 }

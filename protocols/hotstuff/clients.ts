@@ -1,4 +1,5 @@
 /** The pool: clients' requests, which every replica keeps until they are executed (C17, C18, H8). */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ClientMessage, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import { firstBatch, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
@@ -59,10 +60,12 @@ export function addPendingRequests({ state, context }: HotStuff, batch: Batch): 
   }
 }
 
-/** Sends the next waiting requests to everybody again. */
-export function resendRequests(hotStuff: HotStuff): void {
-  const { state } = hotStuff;
-  resendWaitingRequests(hotStuff, otherVoters(state), state.requests.roundRobin());
+/** Sends the next waiting requests again, by default to everybody. */
+export function resendRequests(
+  hotStuff: HotStuff,
+  to: readonly ReplicaId[] = otherVoters(hotStuff.state),
+): void {
+  resendWaitingRequests(hotStuff, to, hotStuff.state.requests.roundRobin());
 }
 
 /** Whether any request waits. Drops those that have executed, or that their client gave up. */

@@ -262,6 +262,7 @@ function castVote(hotStuff: HotStuff, node: Node, phase: Phase): void {
   const vote: Vote = { kind: 'VOTE', phase, view, block: digest, justifyView, lockView };
   state.lastVotedView = view;
   state.lastVote = vote;
+  if (state.suspects.size > 0) state.suspects.clear();
   effects.push({ type: 'persist', writes: [safetyWrite(state)] });
   sendVote(hotStuff, vote, node);
 }
@@ -508,6 +509,8 @@ export function sendNewView(hotStuff: HotStuff): void {
   const leader = currentLeader(state);
   if (leader === null) return;
   state.newViewSentFor = view;
+  // A linear view change ends with the new leader's block, and the timeout was the NEW-VIEW (C31).
+  if (state.setting.pacemaker === 'linear' && state.firstProposal) return;
   send(hotStuff, [leader], { type: 'NEW-VIEW', view, sync: syncInfoOf(state) });
 }
 

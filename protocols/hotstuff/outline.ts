@@ -3,6 +3,7 @@ import { signedRequestSchema } from '#protocols/shared/contract/service/client.t
 import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { BuiltInOutline } from '#protocols/shared/contract/protocol.ts';
+import type { Switch } from '#protocols/shared/contract/switches.ts';
 import {
   byzantineTerms,
   type LetterMeaning,
@@ -13,6 +14,7 @@ import { byzantineQuorum, faultsTolerated } from '#protocols/shared/contract/quo
 import { hotStuffEvents, type HotStuffNote } from './events.ts';
 import { accountabilityOf } from './evidence.ts';
 import { type CommitRule, threePhaseRule, threeChainRule, twoChainRule } from './certificates.ts';
+import { linearWaitTicks } from './linear-view-change.ts';
 import { type HotStuffMessage, messageSchema } from './messages.ts';
 import { type HotStuffState, timers } from './state.ts';
 import {
@@ -22,7 +24,7 @@ import {
   summarize,
   summarizeMessage,
 } from './summary.ts';
-import { certificateFormOf, switches } from './setting.ts';
+import { certificateFormOf, linearViewChangeSwitch, pacemakerOf, switches } from './setting.ts';
 import { turnsPerWrite, leadersInARow, outageWaitTicks } from './turns.ts';
 
 const proposalAbbreviation = {
@@ -136,8 +138,10 @@ const sharedUiTerms: Omit<Terms, 'letters'> = {
   leaderChangeLabel: 'view',
   durableStateText: 'its view, its last vote, its lock and its blocks',
   leaderFailureText: (withinMs) => `At your turns, commands wait up to about ${seconds(withinMs)}.`,
-  timeoutsText: ({ electionTicksMin, electionTicksMax }) =>
-    `A view is given up after ${seconds(electionTicksMin)} to ${seconds(electionTicksMax)} without a commit.`,
+  timeoutsText: (timing, enabled) =>
+    pacemakerOf(enabled) === 'linear'
+      ? `A view is given up after ${seconds(linearWaitTicks('leader', timing))} without its leader’s next message.`
+      : `A view is given up after ${seconds(timing.electionTicksMin)} to ${seconds(timing.electionTicksMax)} without a commit.`,
   roleLegend: {
     leader: 'Leads the view, v3: proposes its block',
     candidate: 'Gave up the view: 2 of 5 have, the tick is the quorum',
@@ -176,6 +180,8 @@ interface VariantOptions {
   /** Defaults to the message counts of the chained variants. */
   readonly messageCounts?: MessageCountSpec<HotStuffMessage>;
   readonly uiTerms?: Terms;
+  /** Defaults to all switches. */
+  readonly offeredSwitches?: readonly Switch[];
   /** The variant's title and description in the protocol chooser. */
   readonly chooserText: readonly [title: string, why: string];
   readonly guideName: 'hotStuffGuide' | 'basicHotStuffGuide' | 'jolteonGuide';
@@ -187,6 +193,7 @@ function variantOutline(name: string, title: string, options: VariantOptions): H
     commitRule,
     messageCounts: counts = chainedMessageCounts,
     uiTerms: terms = chainedUiTerms,
+    offeredSwitches = [linearViewChangeSwitch, ...switches],
     guideName,
     harnessName,
   } = options;
@@ -196,8 +203,7 @@ function variantOutline(name: string, title: string, options: VariantOptions): H
     folder: 'hotstuff',
     title,
     tagline: 'All votes go through the leader',
-    whenToChoose:
-      'Some may lie too. Leaders take turns, and messages grow only with n, unless a view fails.',
+    whenToChoose: 'Some may lie too. Leaders take turns, and messages grow only with n.',
     variant: { familyTitle: 'HotStuff', title: formTitle, description },
     terms,
     version: 9,
@@ -214,7 +220,7 @@ function variantOutline(name: string, title: string, options: VariantOptions): H
     outageDelayTicks: (outage) => outageWaitTicks(outage, commitRule),
     turnsPerWrite: (enabled) => turnsPerWrite(enabled, commitRule),
     leadersInARow: (enabled) => leadersInARow(enabled, commitRule),
-    switches,
+    switches: offeredSwitches,
     usesAggregates: (enabled) => certificateFormOf(enabled) === 'aggregate',
     // Among f + 1 equal replies, at least one is from an honest replica (H8).
     repliesNeeded: (n) => faultsTolerated(n) + 1,
@@ -253,6 +259,8 @@ export const basicHotStuffOutline = variantOutline('basichotstuff', 'Basic HotSt
 export const jolteonOutline = variantOutline('jolteon', 'Jolteon', {
   chooserText: ['Jolteon', 'Two certificates in a row commit. Timeouts replace the third.'],
   commitRule: twoChainRule,
+  // Its paper pays for the shorter chain with a quadratic view change.
+  offeredSwitches: switches,
   guideName: 'jolteonGuide',
   harnessName: 'jolteonHarness',
 });

@@ -1,6 +1,7 @@
 /** The pacemaker: timers and view synchronisation. */
 import { mayAnswer } from '#protocols/shared/kit/answers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { sendingAllowance } from '#protocols/shared/kit/requests/signed-requests.ts';
 import { delayBoundOf } from '#protocols/shared/contract/timing.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
@@ -8,6 +9,14 @@ import { voteToBeSigned } from './certificates.ts';
 import { learnSyncInfo, learnTimeouts, onVote, sendVote } from './ordering.ts';
 import { resendRequests, hasPendingRequests } from './clients.ts';
 import { safetyWrite } from './durable.ts';
+import {
+  isLinear,
+  linearWaitTicks,
+  suspectLeader,
+  suspectSilentVoters,
+  timeoutCollector,
+  type ViewWait,
+} from './linear-view-change.ts';
 import type { HotStuffMessage, SyncInfo, Timeout } from './messages.ts';
 import {
   currentLeader,
@@ -25,27 +34,61 @@ import {
 
 /** Called after every step. The timer runs while there is something to do, and starts again in each view (C25). */
 export function updateViewTimer(hotStuff: HotStuff): void {
-  const { state, effects, rules, context } = hotStuff;
+  const { state, effects, rules } = hotStuff;
   const isBusy = state.stopped === null && hasPendingWork(hotStuff);
   if (!isBusy) {
     if (state.viewTimerFor !== null) effects.push({ type: 'cancelTimer', timer: timers.view });
     state.viewTimerFor = null;
     return;
   }
-  const isShort = isLeaderSilent(state);
-  if (state.viewTimerFor === state.view && (isShort || !state.isViewTimerShort)) return;
-  state.isViewTimerShort = isShort;
+  const wait = viewWaitOf(hotStuff);
+  if (state.viewTimerFor === state.view && !mustRestartTimer(hotStuff, wait)) return;
+  state.viewWait = wait;
+  state.viewTimerVote = state.lastVote;
   state.viewTimerFor = state.view;
-  const { electionTicksMin, electionTicksMax } = context.timing;
-  const shortTicks = delayBoundOf(context.timing);
+  const [ticksMin, ticksMax] = waitTicks(hotStuff, wait);
   const factor = rules.backoffFactor(state);
   const allowance = sendingAllowance(hotStuff);
   effects.push({
     type: 'setTimer',
     timer: timers.view,
-    ticksMin: (isShort ? shortTicks : electionTicksMin) * factor + allowance,
-    ticksMax: (isShort ? shortTicks : electionTicksMax) * factor + allowance,
+    ticksMin: ticksMin * factor + allowance,
+    ticksMax: ticksMax * factor + allowance,
   });
+}
+
+function viewWaitOf(hotStuff: HotStuff): ViewWait {
+  const { state } = hotStuff;
+  if (state.collection?.view === state.view) return 'collector';
+  if (!isShortTimerAllowed(hotStuff)) return isLeaderSilent(state) ? 'suspect' : 'leader';
+  if (state.firstProposal || state.suspects.size === 0) return 'leader';
+  const leader = currentLeader(state);
+  return leader !== null && state.suspects.has(leader) ? 'suspect' : 'leader';
+}
+
+/** The short times of the linear pacemaker are for a view's first timeout. Repeating it sooner would not help. */
+function isShortTimerAllowed(hotStuff: HotStuff): boolean {
+  return isLinear(hotStuff) && hotStuff.state.lastTimeout?.view !== hotStuff.state.view;
+}
+
+/**
+ * Within a view, the timer starts again when a suspect turns out to be up. The linear pacemaker also starts it with
+ * each vote, so that its time is for one round trip, however many phases a view has (C32).
+ */
+function mustRestartTimer(hotStuff: HotStuff, wait: ViewWait): boolean {
+  const { viewWait, viewTimerVote, lastVote } = hotStuff.state;
+  if (wait !== viewWait && wait !== 'suspect') return true;
+  return lastVote !== viewTimerVote && isLinear(hotStuff);
+}
+
+/** The range of the view timer, before it grows. */
+function waitTicks(hotStuff: HotStuff, wait: ViewWait): readonly [min: Ticks, max: Ticks] {
+  const { timing } = hotStuff.context;
+  if (wait === 'leader' && !isShortTimerAllowed(hotStuff)) {
+    return [timing.electionTicksMin, timing.electionTicksMax];
+  }
+  const ticks = isLinear(hotStuff) ? linearWaitTicks(wait, timing) : delayBoundOf(timing);
+  return [ticks, ticks];
 }
 
 /**
@@ -107,7 +150,7 @@ export function laggingPeers({ self, setting, peerViews }: HotStuffState): Repli
 export function onViewTimeout(hotStuff: HotStuff): void {
   const { lastTimeout, view } = hotStuff.state;
   if (lastTimeout?.view !== view) return timeOutView(hotStuff, 'late');
-  sendTimeout(hotStuff, lastTimeout);
+  broadcastTimeout(hotStuff, lastTimeout);
   resendRequests(hotStuff);
 }
 
@@ -115,6 +158,8 @@ export function onViewTimeout(hotStuff: HotStuff): void {
 function timeOutView(hotStuff: HotStuff, reason: 'late' | 'others'): void {
   const { state, effects } = hotStuff;
   const { view, highQC } = state;
+  if (isLinear(hotStuff)) suspectLeader(hotStuff);
+  const collector = isLinear(hotStuff) ? timeoutCollector(hotStuff) : null;
   const timeout: Timeout = { kind: 'TIMEOUT', view, highView: highQC.view };
   state.lastTimeout = timeout;
   state.lastVotedView = Math.max(state.lastVotedView, view);
@@ -123,18 +168,28 @@ function timeOutView(hotStuff: HotStuff, reason: 'late' | 'others'): void {
   state.badShareSigners.clear();
   effects.push({ type: 'persist', writes: [safetyWrite(state)] });
   note(hotStuff, { note: 'timedOut', view, leader: currentLeader(state), reason });
-  sendTimeout(hotStuff, timeout);
+  // Only the collector gets f + 1 timeouts, unless they go to all already.
+  if (collector === state.self || (collector !== null && reason === 'late')) {
+    state.collection = { view, collector };
+    return sendTimeout(hotStuff, timeout, [...new Set([state.self, collector])]);
+  }
+  broadcastTimeout(hotStuff, timeout);
   if (reason === 'late') resendRequests(hotStuff);
 }
 
-/**
- * Sends a timeout to all, with sync info (C23), and with the last vote, since the leader that got it may be down (C27).
- */
-export function sendTimeout(hotStuff: HotStuff, timeout: Timeout): void {
+/** Sends a timeout to all: at once under Diem's pacemaker (C21), and under the linear one if its collector fails (C31). */
+export function broadcastTimeout(hotStuff: HotStuff, timeout: Timeout): void {
+  hotStuff.state.collection = null;
+  if (isLinear(hotStuff)) suspectSilentVoters(hotStuff);
+  sendTimeout(hotStuff, timeout, hotStuff.state.setting.voters);
+}
+
+/** Sends a timeout with sync info (C23), and with the last vote, since the leader that got it may be down (C27). */
+function sendTimeout(hotStuff: HotStuff, timeout: Timeout, to: readonly ReplicaId[]): void {
   const { state } = hotStuff;
   const { self, lastVote, highQC, setting } = state;
   const shouldSend = lastVote?.phase === 'generic' && lastVote.view > highQC.view;
-  send(hotStuff, setting.voters, {
+  send(hotStuff, to, {
     type: 'TIMEOUT',
     statement: toBeSigned(self, timeout),
     sync: syncInfoOf(state),
@@ -156,7 +211,10 @@ export function onTimeoutMessage(
   if (!rules.mayCountTimeout(statement, sync.highQC)) return refuseCertificate(hotStuff, from);
   if (!learnSyncInfo(hotStuff, sync)) return refuseCertificate(hotStuff, from);
   if (vote) onVote(hotStuff, vote);
-  answerSync(hotStuff, from, { sync, view: statement.body.view });
+  // A replica whose timeout went to one collector has heard nobody else's, and would take them all for laggards.
+  if (from !== state.self || !state.collection) {
+    answerSync(hotStuff, from, { sync, view: statement.body.view });
+  }
   const { signer } = statement;
   const existing = state.timeouts.get(signer);
   if (rules.replacesTimeout(statement, existing, state.view)) state.timeouts.set(signer, statement);
@@ -179,6 +237,25 @@ export function processTimeouts(hotStuff: HotStuff): void {
   }
 }
 
+/** A collector tells all that the view has ended, unless its own block has just done so (C31). Called after every step. */
+export function announceViewEnd(hotStuff: HotStuff): void {
+  const { state } = hotStuff;
+  const { collection, view } = state;
+  // The votes that came with the timeouts may still be on their way to a certificate.
+  if (!collection || collection.view === view || state.voteBeingAggregated) return;
+  state.collection = null;
+  if (collection.collector !== state.self || state.firstProposal || state.stopped !== null) return;
+  // This also answers the timeouts that arrive after the quorum.
+  const uninformed = otherVoters(state).filter((id) => maySendSync(hotStuff, id));
+  if (state.proposedView < view && uninformed.length > 0) sendSync(hotStuff, uninformed);
+}
+
+/** A peer gets the same certificates once in a period of the rate limit (K11). */
+function maySendSync(hotStuff: HotStuff, to: ReplicaId): boolean {
+  const { view, highQC } = hotStuff.state;
+  return mayAnswer(hotStuff, to, `sync ${view} ${highQC.view}`);
+}
+
 /** Sends sync info to a replica that is behind or asks for it (C23). */
 function answerSync(
   hotStuff: HotStuff,
@@ -192,8 +269,7 @@ function answerSync(
     view < state.view ||
     sync.highQC.view < state.highQC.view ||
     (sync.decided?.view ?? 0) < (state.decided?.view ?? 0);
-  const rateLimitKey = `sync ${state.view} ${state.highQC.view}`;
-  if (shouldSend && mayAnswer(hotStuff, from, rateLimitKey)) sendSync(hotStuff, [from]);
+  if (shouldSend && maySendSync(hotStuff, from)) sendSync(hotStuff, [from]);
 }
 
 /**
@@ -214,7 +290,7 @@ export function onSync(
 const remindersMax = 4;
 
 /**
- * Repeats the vote or the NEW-VIEW that `peer` needs as a leader. It keeps these only in memory, so a restart loses
+ * Repeats the vote, the NEW-VIEW and the requests that `peer` needs as a leader. It keeps these only in memory, so a restart loses
  * them, and in a resting chain nothing else would bring them back before a timeout (C30).
  */
 function remindLeader(hotStuff: HotStuff, peer: ReplicaId, sync: SyncInfo): void {
@@ -235,6 +311,11 @@ function remindLeader(hotStuff: HotStuff, peer: ReplicaId, sync: SyncInfo): void
     currentLeader(state) === peer;
   if (needsNewView && mayAnswer(hotStuff, peer, 'new view', remindersMax)) {
     send(hotStuff, [peer], { type: 'NEW-VIEW', view, sync: syncInfoOf(state) });
+  }
+  const mustPropose = needsVote || (!firstProposal && currentLeader(state) === peer);
+  const needsRequests = mustPropose && state.setting.pacemaker === 'linear';
+  if (needsRequests && mayAnswer(hotStuff, peer, 'requests', remindersMax)) {
+    resendRequests(hotStuff, [peer]);
   }
 }
 

@@ -34,20 +34,28 @@ import {
 import { onRequest, addPendingRequests } from './clients.ts';
 import { recover, type RecoveredState } from './durable.ts';
 import type { HotStuffNote } from './events.ts';
+import { clearSuspicion } from './linear-view-change.ts';
 import type { HotStuffMessage } from './messages.ts';
 import {
+  announceViewEnd,
   broadcastSync,
+  broadcastTimeout,
   recordPeerView,
   onLaggardsTimeout,
   onSync,
   onTimeoutMessage,
   onViewTimeout,
-  sendTimeout,
   processTimeouts,
   updateLaggardTimer,
   updateViewTimer,
 } from './pacemaker.ts';
-import { certificateFormOf, type HotStuffOptions, leaderRotationOf, settingOf } from './setting.ts';
+import {
+  certificateFormOf,
+  type HotStuffOptions,
+  leaderRotationOf,
+  pacemakerOf,
+  settingOf,
+} from './setting.ts';
 import type { Rules } from './rules.ts';
 import {
   lastEndedView,
@@ -69,6 +77,7 @@ export function createReplica(
   const { voters, switches } = context;
   const switchOptions = {
     rotation: leaderRotationOf(switches),
+    pacemaker: pacemakerOf(switches),
     certificates: certificateFormOf(switches),
   };
   const state = initialState(context, settingOf(voters, { ...switchOptions, ...options }));
@@ -93,6 +102,7 @@ export function createReplica(
       updateFetch(hotStuff);
       sendNewView(hotStuff);
       proposeIfDue(hotStuff);
+      announceViewEnd(hotStuff);
       updateViewTimer(hotStuff);
       updateLaggardTimer(hotStuff);
       watchGrownTimers(hotStuff, event, [timers.view]);
@@ -149,6 +159,7 @@ function onTimeout(hotStuff: HotStuff, timer: string): void {
  */
 function onReceive(hotStuff: HotStuff, { from, message }: ReceiveEvent): void {
   if (hotStuff.state.stopped !== null) return;
+  clearSuspicion(hotStuff, from, message);
   switch (message.type) {
     case 'PROPOSAL':
       return onProposal(hotStuff, message);
@@ -248,7 +259,7 @@ function resendStatements(hotStuff: HotStuff, { proposal }: RecoveredState): voi
   if (block && proposal.view === view) sendProposal(hotStuff, proposal, block);
   const votedBlock = lastVote && nodes.get(lastVote.block);
   if (votedBlock && lastVote.view >= view - 1) sendVote(hotStuff, lastVote, votedBlock);
-  if (lastTimeout?.view === view) sendTimeout(hotStuff, lastTimeout);
+  if (lastTimeout?.view === view) broadcastTimeout(hotStuff, lastTimeout);
 }
 
 /** After the tab has slept, restarts the timers and asks the peers for missed certificates. Our addition (K13). */

@@ -320,7 +320,7 @@ export type LeaderRotation =
   | { readonly type: 'round-robin'; readonly views: number }
   | { readonly type: 'reputation' };
 
-type LeaderSetting = Pick<Setting, 'voters' | 'rotation'>;
+type LeaderSetting = Pick<Setting, 'voters' | 'rotation' | 'pacemaker'>;
 
 /** The leader of `view`, if its block extends `parent`. Without a parent, this is the leader by round robin. */
 export function leaderOf(view: number, parent: Node | null, setting: LeaderSetting): ReplicaId {
@@ -347,8 +347,11 @@ function reputableLeader(view: number, parent: Node, setting: LeaderSetting): Re
   const lastProgress = isChained ? ancestorAt(parent, parent.committedHeight) : parent;
   if (!lastProgress || view - lastProgress.view > 2 * voters.length) return null;
 
+  const hasLongTurns = isChained && setting.pacemaker === 'linear';
+  if (hasLongTurns && view === parent.view + 1 && isAroundRest(parent)) return block.proposer;
+
   const signers = signersOf(block.justify, setting);
-  const recentProposers = lastProposers(parent, faultsTolerated(voters.length));
+  const recentProposers = lastProposers(parent, faultsTolerated(voters.length), hasLongTurns);
   const next = voters.indexOf(block.proposer) + 1;
   const candidates = [...voters.slice(next), ...voters.slice(0, next)].filter(
     (id) => signers.includes(id) && !recentProposers.includes(id),
@@ -356,11 +359,30 @@ function reputableLeader(view: number, parent: Node, setting: LeaderSetting): Re
   return candidates[(view - parent.view - 1) % candidates.length] ?? null;
 }
 
-/** The proposers of `tip` and of the blocks below it: `count` of them, as far as the blocks are kept. */
-function lastProposers(tip: Node, count: number): ReplicaId[] {
+/**
+ * Whether `node` is the last block before a rest, or its child. Their proposer leads once more, because the signers of
+ * their certificates may have left during the rest. Its next block shows who is here now (C34).
+ */
+function isAroundRest(node: Node): boolean {
+  return beginsRest(node) || (node.parent !== null && beginsRest(node.parent));
+}
+
+/** Only the first block that proves all commands committed begins a rest. So more empty blocks win a liar no view. */
+function beginsRest(node: Node): boolean {
+  const isSettled = ({ commandHeight, committedHeight }: Node): boolean =>
+    commandHeight <= committedHeight;
+  return isSettled(node) && node.parent !== null && !isSettled(node.parent);
+}
+
+/**
+ * The proposers of `tip` and of the blocks below it: `count` of them, as far as the blocks are kept. With
+ * `hasLongTurns`, the blocks of one proposer in a row count once.
+ */
+function lastProposers(tip: Node, count: number, hasLongTurns: boolean): ReplicaId[] {
   const proposers: ReplicaId[] = [];
   for (let node: Node | null = tip; node?.block && proposers.length < count; node = node.parent) {
-    proposers.push(node.block.proposer);
+    const { proposer } = node.block;
+    if (!hasLongTurns || proposer !== proposers.at(-1)) proposers.push(proposer);
   }
   return proposers;
 }

@@ -20,10 +20,19 @@ import {
 import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
 import type { Node } from './certificates.ts';
 
-// The optional features (switches) of HotStuff: the leader rotation (C28), and the form of certificates.
+// The optional features (switches) of HotStuff: the pacemaker (C31), the leader rotation (C28), and the form of certificates.
 
 /** The number of consecutive views that a steady leader leads. */
 const viewsPerLeader = 4;
+
+export const linearViewChangeSwitch: Switch = {
+  name: 'linear-view-change',
+  title: 'Linear view change',
+  benefit:
+    'A timeout goes to one collector, and a dead leader is given up sooner. Otherwise it goes to all, as in Diem.',
+  costs: 'If the collector fails too, the timeouts go to all after all, and that takes longer.',
+  isOnInRooms: true,
+};
 
 const steadyLeadersSwitch: Switch = {
   name: 'steady-leaders',
@@ -55,6 +64,7 @@ const aggregatesSwitch: Switch = {
     'Checking a certificate takes milliseconds, not a fraction of one. A false share is found only when the whole fails.',
 };
 
+/** The switches of all three variants. */
 export const switches: readonly Switch[] = [
   steadyLeadersSwitch,
   reputationSwitch,
@@ -64,6 +74,11 @@ export const switches: readonly Switch[] = [
 /** Certificates are lists of signed votes, unless the switch for aggregates is on. */
 export function certificateFormOf(enabled: readonly string[] = []): CertificateForm {
   return enabled.includes(aggregatesSwitch.name) ? 'aggregate' : 'list';
+}
+
+/** Timeouts go to all, as in DiemBFT, unless the switch for the linear view change is on. */
+export function pacemakerOf(enabled: readonly string[] = []): Pacemaker {
+  return enabled.includes(linearViewChangeSwitch.name) ? 'linear' : 'diem';
 }
 
 /** The leader changes with each view, unless a switch chooses steady leaders or reputation. */
@@ -81,6 +96,7 @@ export interface Setting {
   /** Each voter's index in `voters`. */
   readonly voterIndex: ReadonlyMap<ReplicaId, number>;
   readonly rotation: LeaderRotation;
+  readonly pacemaker: Pacemaker;
   readonly certificates: CertificateForm;
   /** K: blocks between two checkpoints (C14). */
   readonly checkpointEvery: number;
@@ -89,18 +105,21 @@ export interface Setting {
 /** The form of certificates: a list of the votes, or an aggregate of their shares. */
 export type CertificateForm = 'list' | 'aggregate';
 
+export type Pacemaker = 'diem' | 'linear';
+
 export type HotStuffOptions = Omit<Setting, 'voters' | 'voterIndex'>;
 
 export function settingOf(
   voters: readonly ReplicaId[],
   {
     rotation = { type: 'round-robin', views: 1 },
+    pacemaker = 'diem',
     certificates = 'list',
     checkpointEvery = limits.blocksPerCheckpoint,
   }: Partial<HotStuffOptions>,
 ): Setting {
   const voterIndex = new Map(voters.map((id, index) => [id, index]));
-  return { voters, voterIndex, rotation, certificates, checkpointEvery };
+  return { voters, voterIndex, rotation, pacemaker, certificates, checkpointEvery };
 }
 
 /** Takes checkpoints as often as the test world asks for snapshots, so that short runs have many. 0: the default. */

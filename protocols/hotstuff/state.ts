@@ -16,6 +16,7 @@ import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { type Node, genesisNode, signersOf, genesisCertificate } from './certificates.ts';
 import type { Snapshot, Setting } from './setting.ts';
 import type { HotStuffNote } from './events.ts';
+import type { Suspicion, ViewWait } from './linear-view-change.ts';
 import type {
   Block,
   Certificate,
@@ -151,10 +152,18 @@ export interface HotStuffState {
   readonly peerViews: Map<ReplicaId, number>;
   /** Whether the timer for polling lagging replicas is running. */
   isLaggardTimerSet: boolean;
-  /** Whether the view timer was shortened, because the leader was silent (C29). */
-  isViewTimerShort: boolean;
+  /** What the view timer waits for. */
+  viewWait: ViewWait;
+  /** The last vote when the view timer began. */
+  viewTimerVote: Vote | null;
   /** The view for which the view timer is running; `null` if it is stopped. */
   viewTimerFor: number | null;
+  /** Linear pacemaker: the timeout that has gone only to its collector so far (C31). */
+  collection: { readonly view: number; readonly collector: ReplicaId } | null;
+  /** Linear pacemaker: the replicas that have seemed to be down since this replica's last vote (C32). */
+  readonly suspects: Map<ReplicaId, Suspicion>;
+  /** Linear pacemaker: below this view, the replica uses Diem's instead (C33). */
+  patientUntilView: number;
   /** Views that ended in timeouts since the last commit (C25). */
   failedViewCount: number;
   /** Decides when it is this replica's turn to resend a large message (`takeTurn`, K27). */
@@ -217,8 +226,12 @@ export function initialState({ self }: ReplicaContext, setting: Setting): HotStu
     requests: new RequestPool(),
     peerViews: new Map(),
     isLaggardTimerSet: false,
-    isViewTimerShort: false,
+    viewWait: 'leader',
+    viewTimerVote: null,
     viewTimerFor: null,
+    collection: null,
+    suspects: new Map(),
+    patientUntilView: 0,
     failedViewCount: 0,
     resendCounts: new Map(),
     blockFetch: null,

@@ -1,6 +1,7 @@
 /** What the rotation of leaders means for a write. Screens use it for their forecasts. */
 import { type CommitRule } from './certificates.ts';
-import { leaderRotationOf } from './setting.ts';
+import { linearWaitTicks } from './linear-view-change.ts';
+import { leaderRotationOf, pacemakerOf } from './setting.ts';
 import { type Outage } from '#protocols/shared/contract/display/outage.ts';
 import { type Ticks } from '#protocols/shared/contract/replica.ts';
 
@@ -44,7 +45,10 @@ export function outageWaitTicks(
     }
     return timeouts;
   };
-  return (
-    Math.max(...isLeaderAbsent.map((_, view) => countTimeoutsFrom(view))) * timing.electionTicksMax
-  );
+  // The collector of a view's timeouts may be absent too (C31).
+  const failedViewTicks =
+    pacemakerOf(switches) === 'linear'
+      ? linearWaitTicks('leader', timing) + linearWaitTicks('collector', timing)
+      : timing.electionTicksMax;
+  return Math.max(...isLeaderAbsent.map((_, view) => countTimeoutsFrom(view))) * failedViewTicks;
 }

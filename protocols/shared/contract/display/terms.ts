@@ -90,7 +90,7 @@ export interface Terms {
    */
   readonly leaderFailureText: (withinMs: number) => string;
   /** The timeouts of a pace, in words. */
-  readonly timeoutsText: (timing: Timing) => string;
+  readonly timeoutsText: (timing: Timing, switches: readonly string[]) => string;
   /** Describes the fault tolerance of `n` replicas when the switches `enabled` are on. */
   readonly faultTolerance: (n: number, enabled?: readonly string[]) => FaultToleranceInfo;
   /** How many more of `n` voters may fail when `alive` are left; never below 0. */

@@ -67,6 +67,7 @@
   <TimeoutsRow
     protocol={rules.protocol}
     {seats}
+    switches={rules.switches}
     {isRoom}
     chosen={rules.profile}
     onChoose={(profile) => change({ profile })}

@@ -16,6 +16,8 @@
   interface Props {
     readonly protocol: RoomProtocolName;
     readonly seats: number;
+    /** The switches that are on. */
+    readonly switches: readonly string[];
     readonly chosen: RoomPace;
     readonly onChoose: (profile: RoomPace) => void;
     /** Whether the replicas have real links, which the timeouts can follow. */
@@ -28,6 +30,7 @@
   const {
     protocol,
     seats,
+    switches,
     chosen,
     onChoose,
     isRoom,
@@ -76,6 +79,7 @@
         <Text
           value={protocolUiOf(protocol).terms.timeoutsText(
             clusterTiming(localPaceOf(chosen), protocolNamed(protocol), seats),
+            switches,
           )}
         />
       </span>

@@ -97,7 +97,10 @@
       <p class="small number">
         <strong>Measured timeouts.</strong>
         <Text
-          value={describeTiming(clusterTiming(proposal, protocolNamed(header.protocol), seats))}
+          value={describeTiming(
+            clusterTiming(proposal, protocolNamed(header.protocol), seats),
+            header.switches,
+          )}
         />
       </p>
       <button type="button" disabled={adopted} onclick={() => onAdopt(proposal)}>

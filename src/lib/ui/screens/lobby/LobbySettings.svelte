@@ -75,6 +75,7 @@
   <TimeoutsRow
     protocol={header.protocol}
     seats={view.seatPlan.size}
+    switches={header.switches}
     isRoom
     chosen={header.chosenProfile}
     onChoose={actions.chooseProfile}

@@ -3,6 +3,7 @@ import { frameType, unpackSections } from '#runtime/mesh/framing.ts';
 import { RelayChannel } from '#runtime/mesh/relay/relay-channel.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import { workerMessageRules } from '#runtime/room/guard/message-table.ts';
+import { TracePublisher } from '#runtime/tab/replica/trace-publisher.ts';
 import { SimulatedSocket } from './world/server.ts';
 import { SimulatedPeerConnection } from './world/web-rtc.ts';
 import { bytesOnAir } from './world/wifi.ts';
@@ -116,5 +117,24 @@ export async function measureTraffic(during: () => Promise<unknown>): Promise<Tr
     return tally.traffic;
   } finally {
     for (const stop of stops) stop();
+  }
+}
+
+/** The messages that replicas send to other replicas while `during` runs, by their type. */
+export async function countMessages(during: () => Promise<unknown>): Promise<Map<string, number>> {
+  const counts = new Map<string, number>();
+  const stop = watch(TracePublisher.prototype, 'add', (_, { replica, effects }) => {
+    for (const effect of effects) {
+      if (effect.type !== 'send') continue;
+      const { type } = effect.message as { type: string };
+      const receivers = effect.to.filter((id) => id !== replica).length;
+      if (receivers > 0) counts.set(type, (counts.get(type) ?? 0) + receivers);
+    }
+  });
+  try {
+    await during();
+    return counts;
+  } finally {
+    stop();
   }
 }

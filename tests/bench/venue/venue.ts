@@ -17,6 +17,7 @@ import {
   seatLatecomer,
   stall,
   unlimitedPastes,
+  writeAfterNeighboursLeft,
   writeByItself,
   writeTimes,
   writeWithAbsent,
@@ -58,6 +59,16 @@ function pasting(setup: ClassSetup, pastes: Pastes): Promise<Figures> {
   });
 }
 
+/** The median number of all messages, and of those of each type. */
+function medianCounts(runs: readonly ReadonlyMap<string, number>[]): Figures {
+  const sums = runs.map((counts) => [...counts.values()].reduce((sum, count) => sum + count, 0));
+  const types = [...new Set(runs.flatMap((counts) => [...counts.keys()]))].sort();
+  return Object.fromEntries([
+    ['all messages', `${median(sums)}`],
+    ...types.map((type) => [type, `${median(runs.map((counts) => counts.get(type) ?? 0))}`]),
+  ]);
+}
+
 const situations = {
   burst,
   'long-values': (setup) => burst(setup, 1_000),
@@ -77,9 +88,15 @@ const situations = {
         await letPhoneLead(room);
       }
       const times: number[] = [];
+      const messages: ReadonlyMap<string, number>[] = [];
       while (times.length < crashes && !times.includes(Infinity))
-        times.push(await crashLeader(room));
-      return { 'median answer, s': seconds(median(times)) };
+        times.push(await crashLeader(room, (counts) => messages.push(counts)));
+      return { 'median answer, s': seconds(median(times)), ...medianCounts(messages) };
+    }),
+  neighbours: (setup) =>
+    inClass(setup, async (room) => {
+      await writeTimes(room, room.founder, 1 + (setup.seed % 3));
+      return { 'first write, s': seconds(await writeAfterNeighboursLeft(room)) };
     }),
   absent: (setup) =>
     inClass(setup, async (room) => {
@@ -134,6 +151,7 @@ const seatsBySituation: Partial<Record<SituationName, readonly number[]>> = {
   paste: [13, 25],
   'unlimited-paste': [13],
   absent: [13, 25],
+  neighbours: [13, 25],
   crash: [7, 13, 25],
 };
 

@@ -9,7 +9,7 @@ import { median } from '../../bench/core/measure.ts';
 import { epochChoiceOf } from '../fuzzer/acts/facilitator.ts';
 import type { Person } from '../person.ts';
 import { RoomFailure, SimulatedRoom } from '../simulated-room.ts';
-import { measureTraffic, type Traffic } from '../traffic.ts';
+import { countMessages, measureTraffic, type Traffic } from '../traffic.ts';
 import { venues, type VenueName } from '../world/venue.ts';
 import { WifiPipe } from '../world/wifi.ts';
 
@@ -141,16 +141,24 @@ function nextProposerIn(room: SimulatedRoom): Person {
   return room.people.find((person) => sessionOf(person).id === next) as Person;
 }
 
-/** The leader crashes, and somebody else writes. Resolves to the time to the answer, after the leader has restarted. */
-export async function crashLeader(room: SimulatedRoom): Promise<number> {
+/**
+ * The leader crashes, and somebody else writes. Resolves to the time to the answer, after the leader has restarted.
+ * `onMessages` gets all that the replicas have sent each other in that time, by type.
+ */
+export async function crashLeader(
+  room: SimulatedRoom,
+  onMessages?: (counts: ReadonlyMap<string, number>) => void,
+): Promise<number> {
   const leader = nextProposerIn(room);
   const writer = room.people.findLast((person) => person !== leader) as Person;
   const began = room.now;
   sessionOf(leader).controls.perform({ type: 'crash' });
-  const ms = (await lastAnswerTo(room, [submit(room, writer)])) - began;
+  const write = submit(room, writer);
+  const counts = await countMessages(() => lastAnswerTo(room, [write]));
+  onMessages?.(counts);
   sessionOf(leader).controls.perform({ type: 'restart' });
   await room.pass(settleMs);
-  return ms;
+  return write.answeredAt - began;
 }
 
 /** If the lecturer's laptop leads, it crashes and restarts: it has a cable, and would hide the cost of a phone's uplink. */
@@ -292,21 +300,40 @@ export async function writeTimes(
   return times;
 }
 
+/** The phones in the order of the seats, from the one after the leader's. */
+function phonesAfterLeader(room: SimulatedRoom): Person[] {
+  const { people, founder } = room;
+  const voters = sessionOf(founder).run?.setting.voters ?? [];
+  const leaderSeat = voters.indexOf(sessionOf(nextProposerIn(room)).id);
+  return [...voters.slice(leaderSeat + 1), ...voters.slice(0, leaderSeat)]
+    .flatMap((id) => people.filter((person) => sessionOf(person).id === id))
+    .filter((person) => person !== founder);
+}
+
+const aSixthOf = ({ people }: SimulatedRoom): number => Math.round(people.length / 6);
+
+/** The room rests, and the leader's next neighbours pause: a sixth of the replicas. Resolves to the time of a write. */
+export async function writeAfterNeighboursLeft(room: SimulatedRoom): Promise<number> {
+  await room.pass(2_000);
+  const phones = phonesAfterLeader(room);
+  for (const person of phones.slice(0, aSixthOf(room)))
+    sessionOf(person).controls.perform({ type: 'pause' });
+  const began = room.now;
+  return (await lastAnswerTo(room, [submit(room, phones.at(-1) as Person)])) - began;
+}
+
 /**
  * A sixth of the replicas pause: the phones at every `step`-th seat after the leader's. Resolves to the times of writes:
  * `usual` ones before that, the `first` ones after it, and `later` ones, with which every seat's turn comes again.
  */
 export async function writeWithAbsent(room: SimulatedRoom, step: number) {
-  const { people, founder } = room;
+  const { people } = room;
   const writer = people.findLast((person) => person !== leaderIn(room)) as Person;
   const usual = await writeTimes(room, writer, 8);
-  const voters = sessionOf(founder).run?.setting.voters ?? [];
-  const leaderSeat = voters.indexOf(sessionOf(nextProposerIn(room)).id);
-  const absent = [...voters.slice(leaderSeat + 1), ...voters.slice(0, leaderSeat)]
-    .flatMap((id) => people.filter((person) => sessionOf(person).id === id))
-    .filter((person) => person !== founder && person !== writer)
+  const absent = phonesAfterLeader(room)
+    .filter((person) => person !== writer)
     .filter((_, i) => i % step === 0)
-    .slice(0, Math.round(people.length / 6));
+    .slice(0, aSixthOf(room));
   for (const person of absent) sessionOf(person).controls.perform({ type: 'pause' });
   const first = await writeTimes(room, writer, absent.length);
   const later = await writeTimes(room, writer, people.length);

@@ -13,12 +13,14 @@ const diemV4Paper: UsageCitation = {
   url: 'https://developers.diem.com/papers/diem-consensus-state-machine-replication-in-the-diem-blockchain/2021-08-17.pdf',
 };
 
-const pacemakerRemark =
-  'Synod gives all three variants the same view change, and so gives up the linear one of the HotStuff paper, as Diem did. Each replica sends its timeout to all: 144 messages among 13 replicas if one is down. The paper leaves open how replicas reach the same view, and these timeouts do that. A timeout grows to at most 32 times its usual length, so progress needs delays below a known bound.';
+const backoffRemark =
+  'A timeout grows to at most 32 times its usual length, so progress needs delays below a known bound.';
+
+const pacemakerRemark = `As in the paper, a replica that gives up a view can tell only the next leader: new rooms have the option “Linear view change”. The paper leaves open how replicas reach the same view. So these rules are Synod’s: a quorum of signed timeouts ends a view, the timer is short and fixed, and a timeout goes to all if its collector fails. Without the option, each timeout goes to all at once, as in Diem: 144 messages among 13 replicas if one is down. Only the number of messages is linear. The bytes stay quadratic without aggregate signatures, because each message carries a certificate that lists its votes. ${backoffRemark}`;
 
 export const hotStuffGuide: Guide = {
   overview:
-    'The replicas lead in turn, and each leader proposes one block. Votes go only to the next leader, which puts a quorum of them into its own block as a certificate. So messages grow only with n, unless a view fails. A vote also counts for the blocks below. Two certificates in a row lock a block, and three of consecutive views commit it. In the paper, the third makes a view change linear and responsive: a new leader waits only for a quorum, never for a timeout.',
+    'The replicas lead in turn, and each leader proposes one block. Votes go only to the next leader, which puts a quorum of them into its own block as a certificate. So messages grow only with n. A vote also counts for the blocks below. Two certificates in a row lock a block, and three of consecutive views commit it. In the paper, the third makes a view change linear and responsive: a new leader waits only for a quorum, never for a timeout.',
   paper,
   rules: {
     folder: 'hotstuff',
@@ -39,12 +41,12 @@ export const hotStuffGuide: Guide = {
       ],
     },
   ],
-  usesRemark: `In the paper, a dead leader loses the votes that it should count. So a commit needs four good leaders in a row, and four replicas that lead in turn never commit while one is down. Synod adds a rule, as Diem did: a timeout repeats its sender’s last vote to all (C27). ${pacemakerRemark}`,
+  usesRemark: `In the paper, a dead leader loses the votes that it should count. So a commit needs four good leaders in a row, and four replicas that lead in turn never commit while one is down. Synod adds a rule, as Diem did: a timeout repeats its sender’s last vote (C27). ${pacemakerRemark}`,
 };
 
 export const jolteonGuide: Guide = {
   overview:
-    'Jolteon is chained HotStuff with one round of votes less: two certificates of consecutive views commit a block. When a leader fails, each replica signs a timeout that names its highest certificate. The next leader must show a quorum of these timeouts, and build on a certificate that is at least as high as all that they name. This view change grows with the square of n. But replicas send their timeouts to all anyway, to stay in one view. So in Synod, chained HotStuff has the same view change, and Jolteon pays nothing extra.',
+    'Jolteon is chained HotStuff with one round of votes less: two certificates of consecutive views commit a block. When a leader fails, each replica signs a timeout that names its highest certificate. The next leader must show a quorum of these timeouts, and build on a certificate that is at least as high as all that they name. This view change grows with the square of n. That is the price of the shorter chain. Its authors argue that replicas send their timeouts to all anyway, to stay in one view.',
   paper: {
     title: 'Jolteon and Ditto: Network-Adaptive Efficient Consensus with Asynchronous Fallback',
     authors: 'Gelashvili, Kokoris-Kogias, Sonnino, Spiegelman and Xiang',
@@ -53,7 +55,7 @@ export const jolteonGuide: Guide = {
   },
   rules: {
     folder: 'hotstuff',
-    idPattern: /^(?!H5$|C[2356]$)[HC]\d+$/,
+    idPattern: /^(?!H5$|C[2356]$|C3[1-4]$)[HC]\d+$/,
     keyRuleIds: ['H2', 'C8', 'C9', 'C10'],
   },
   realWorldUses: [
@@ -69,7 +71,7 @@ export const jolteonGuide: Guide = {
       sources: [{ title: 'Glossary of Aptos', url: 'https://aptos.dev/network/glossary' }],
     },
   ],
-  usesRemark: pacemakerRemark,
+  usesRemark: `Each replica sends its timeout to all, as in the paper: 144 messages among 13 replicas if one is down. So Jolteon has no option “Linear view change”. ${backoffRemark}`,
 };
 
 export const basicHotStuffGuide: Guide = {

@@ -29,7 +29,7 @@ export type ViewWait = 'leader' | 'suspect' | 'collector';
  */
 export function linearWaitTicks(wait: ViewWait, timing: Timing): Ticks {
   if (wait === 'collector') return delayBoundOf(timing);
-  return timing.flightTicks + Math.ceil(timing.electionTicksMin / (wait === 'leader' ? 2 : 9));
+  return timing.flightTicks + Math.ceil(timing.electionTicksMin * (wait === 'leader' ? 0.4 : 0.1));
 }
 
 /** The vote of the current view, if it went to the next leader, as in the chained variants. */
@@ -64,14 +64,21 @@ export function suspectSilentVoters({ state }: HotStuff): void {
   }
 }
 
-/** Any message clears its sender. An overdue block shows that the short timer is too short for this network (C33). */
+const leaderMessageTypes: ReadonlySet<HotStuffMessage['type']> = new Set([
+  'PROPOSAL',
+  'PRE-COMMIT',
+  'COMMIT',
+  'DECIDE',
+] as const);
+
+/** Any message clears its sender. An overdue one shows that the short timer is too short for this network (C33). */
 export function clearSuspicion(
   { state }: HotStuff,
   from: ReplicaId,
   message: HotStuffMessage,
 ): void {
   if (state.suspects.size === 0) return;
-  const isLate = state.suspects.get(from) === 'overdue' && message.type === 'PROPOSAL';
+  const isLate = state.suspects.get(from) === 'overdue' && leaderMessageTypes.has(message.type);
   if (isLate) state.patientUntilView = state.view + patientViews;
   state.suspects.delete(from);
 }

@@ -42,7 +42,7 @@ export function updateViewTimer(hotStuff: HotStuff): void {
     return;
   }
   const wait = viewWaitOf(hotStuff);
-  if (state.viewTimerFor === state.view && !mustRestartTimer(hotStuff, wait)) return;
+  if (state.viewTimerFor === state.view && !mustRestartTimer(state, wait)) return;
   state.viewWait = wait;
   state.viewTimerVote = state.lastVote;
   state.viewTimerFor = state.view;
@@ -75,10 +75,10 @@ function isShortTimerAllowed(hotStuff: HotStuff): boolean {
  * Within a view, the timer starts again when a suspect turns out to be up. The linear pacemaker also starts it with
  * each vote, so that its time is for one round trip, however many phases a view has (C32).
  */
-function mustRestartTimer(hotStuff: HotStuff, wait: ViewWait): boolean {
-  const { viewWait, viewTimerVote, lastVote } = hotStuff.state;
+function mustRestartTimer(state: HotStuffState, wait: ViewWait): boolean {
+  const { viewWait, viewTimerVote, lastVote, setting } = state;
   if (wait !== viewWait && wait !== 'suspect') return true;
-  return lastVote !== viewTimerVote && isLinear(hotStuff);
+  return lastVote !== viewTimerVote && setting.pacemaker === 'linear';
 }
 
 /** The range of the view timer, before it grows. */

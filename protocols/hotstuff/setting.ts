@@ -30,7 +30,8 @@ export const linearViewChangeSwitch: Switch = {
   title: 'Linear view change',
   benefit:
     'A timeout goes to one collector, and a dead leader is given up sooner. Otherwise it goes to all, as in Diem.',
-  costs: 'If the collector fails too, the timeouts go to all after all, and that takes longer.',
+  costs:
+    'If the collector fails too, the timeouts go to all a little later. Bytes still grow with n².',
   isOnInRooms: true,
 };
 

@@ -115,7 +115,7 @@ export const collectTheVotesLesson: Lesson = {
     belief: 'If the leader may lie, everybody must talk to everybody.',
     talk: 'With n replicas, PBFT sends 2n(n − 1) messages, and HotStuff 8(n − 1). PBFT has two rounds of votes, and HotStuff three. Why can a new leader of HotStuff go on with one certificate, where PBFT needs proofs from a quorum?',
     caveat:
-      'Tea comes first, because view 1 begins without NEW-VIEW. The paper’s PREPARE is called PROPOSAL in the inspector. The paper combines the votes of a certificate into one signature; here they are a list. The paper’s view change is linear; here a failed view is quadratic, because timeouts go to all.',
+      'Tea comes first, because view 1 begins without NEW-VIEW. The paper’s PREPARE is called PROPOSAL in the inspector. The paper combines the votes of a certificate into one signature; here they are a list. The paper’s view change is linear, as in free rooms; in this lesson, timeouts go to all.',
   },
   steps: [
     {

@@ -23,13 +23,24 @@ export function isLinear({ state, rules }: HotStuff): boolean {
 /** What the view timer waits for: the next step of a leader, the block of a suspected one, or a collector's certificate. */
 export type ViewWait = 'leader' | 'suspect' | 'collector';
 
+/** The parts of the shortest election timeout that a leader gets. A suspect needs only the time to send a block. */
+const timeoutShares = { leader: 0.4, suspect: 0.1 } as const;
+
 /**
- * The time for each wait (C32). It is fixed, because nobody competes for a view, and timeouts that are sent together
- * make a quorum soonest. A suspect has had a whole timeout already, and gets only the time to send a block.
+ * The time for each wait (C32). It is not random, because nobody competes for a view, and timeouts that are sent
+ * together make a quorum soonest.
+ *
+ * @param load from 0 to 1. At 1, a leader gets the whole of the shortest election timeout
  */
-export function linearWaitTicks(wait: ViewWait, timing: Timing): Ticks {
+export function linearWaitTicks(wait: ViewWait, timing: Timing, load = 0): Ticks {
   if (wait === 'collector') return delayBoundOf(timing);
-  return timing.flightTicks + Math.ceil(timing.electionTicksMin * (wait === 'leader' ? 0.4 : 0.1));
+  const share = timeoutShares[wait] + (wait === 'leader' ? load * (1 - timeoutShares.leader) : 0);
+  return timing.flightTicks + Math.round(share * timing.electionTicksMin);
+}
+
+/** 0 for a single request, and 1 if one waits from each seat. All replicas forward and check each, which slows a view. */
+export function loadOf({ requests, setting }: HotStuffState): number {
+  return Math.min(1, Math.max(0, requests.size - 1) / (setting.voters.length - 1));
 }
 
 /** The vote of the current view, if it went to the next leader, as in the chained variants. */

@@ -140,7 +140,7 @@ const sharedUiTerms: Omit<Terms, 'letters'> = {
   leaderFailureText: (withinMs) => `At your turns, commands wait up to about ${seconds(withinMs)}.`,
   timeoutsText: (timing, enabled) =>
     pacemakerOf(enabled) === 'linear'
-      ? `A view is given up after ${seconds(linearWaitTicks('leader', timing))} without its leader’s next message.`
+      ? `A silent leader is given up after ${seconds(linearWaitTicks('leader', timing))}, or up to ${seconds(linearWaitTicks('leader', timing, 1))} if many write.`
       : `A view is given up after ${seconds(timing.electionTicksMin)} to ${seconds(timing.electionTicksMax)} without a commit.`,
   roleLegend: {
     leader: 'Leads the view, v3: proposes its block',

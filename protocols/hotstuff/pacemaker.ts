@@ -12,6 +12,7 @@ import { safetyWrite } from './durable.ts';
 import {
   isLinear,
   linearWaitTicks,
+  loadOf,
   suspectLeader,
   suspectSilentVoters,
   timeoutCollector,
@@ -87,7 +88,9 @@ function waitTicks(hotStuff: HotStuff, wait: ViewWait): readonly [min: Ticks, ma
   if (wait === 'leader' && !isShortTimerAllowed(hotStuff)) {
     return [timing.electionTicksMin, timing.electionTicksMax];
   }
-  const ticks = isLinear(hotStuff) ? linearWaitTicks(wait, timing) : delayBoundOf(timing);
+  const ticks = isLinear(hotStuff)
+    ? linearWaitTicks(wait, timing, loadOf(hotStuff.state))
+    : delayBoundOf(timing);
   return [ticks, ticks];
 }
 

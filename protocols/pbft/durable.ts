@@ -14,11 +14,13 @@ import {
   type Signed,
 } from '#protocols/shared/kit/signatures/signed.ts';
 import {
+  commitSchema,
   complaintsSchema,
   newViewSchema,
   preparedCertificateSchema,
   prePrepareSchema,
   viewChangeSchema,
+  type Commit,
   type Complaint,
   type NewView,
   type PreparedCertificate,
@@ -71,6 +73,14 @@ export function executedWrite(n: number): Write {
   return putWrite('executed', n);
 }
 
+/** Why a replica stops if a NEW-VIEW contradicts a decision (P31). The number of the slot follows. */
+export const forkReason = 'another batch than the committed one is proposed for slot';
+
+/** Stores the decision of an earlier view that a NEW-VIEW has contradicted (P31). */
+export function contradictedWrite(decided: Commit): Write {
+  return putWrite('contradicted', decided);
+}
+
 /** A replica writes its own pre-prepare before the host signs it. */
 const storedPrePrepareSchema: v.GenericSchema<unknown, Signed<PrePrepare>> = v.union([
   signedSchema(prePrepareSchema),
@@ -113,9 +123,15 @@ export function recover(durable: DurableState): RecoveredState | { ok: false; er
 function readDurableState(durable: DurableState): RecoveredState {
   const slots = new Map<number, RecoveredSlot>();
   for (const [key, value] of durable) readSlotRecord(key, value, slots);
+  const stored = readStoredSlots(durable);
+  // Release 0.6.0 stored no decision with this reason, and also stopped for one that a single liar can bring about.
+  const isStopUnfounded =
+    stored.stopReason?.startsWith(forkReason) &&
+    readDurable(durable, commitSchema, 'contradicted') === null;
   return {
     ok: true,
-    ...readStoredSlots(durable),
+    ...stored,
+    stopReason: isStopUnfounded ? null : stored.stopReason,
     view: readDurable(durable, integerSchema, 'view') ?? 0,
     viewChange: readDurable(durable, viewChangeSchema, 'viewChange'),
     complaintCertificate: readDurable(durable, complaintsSchema, 'complaints'),

@@ -8,6 +8,7 @@ import { replyToClient } from '#protocols/shared/slots/clients.ts';
 import { executeSlot, parseState } from '#protocols/shared/slots/execution.ts';
 import { type Snapshot, stopSigning } from '#protocols/shared/slots/state.ts';
 import { answerReads, persistExecuted } from './clients.ts';
+import { contradictedWrite, forkReason } from './durable.ts';
 import type { Commit, PrePrepare } from './messages.ts';
 import { recordTurns, startTurnTimer } from './pacemaker.ts';
 import { batchOf, type Pbft, type PbftState, type Slot, ensureSlot } from './state.ts';
@@ -62,14 +63,11 @@ export function onDecided(pbft: Pbft, commits: readonly Signed<Commit>[], batch:
   return true;
 }
 
-/**
- * Only more than f Byzantine replicas can make a NEW-VIEW contradict an earlier decision. A replica that sees this stops
- * signing. A decision of a later view proves nothing: that view may have dropped a batch that never committed.
- */
-export function stopIfForked(pbft: Pbft, slot: Slot, { view, digest }: PrePrepare): boolean {
-  const decided = slot.decision?.commits[0]?.body;
-  if (!decided || decided.digest === digest || decided.view > view) return false;
-  stopSigning(pbft, `another batch than the committed one is proposed for slot ${slot.n}`);
+/** Stops signing if this pre-prepare of a NEW-VIEW proves that more than f replicas are Byzantine (P31). */
+export function stopIfForked(pbft: Pbft, { n, decision }: Slot, prePrepare: PrePrepare): boolean {
+  const decided = decision?.commits[0]?.body;
+  if (!decided || !pbft.rules.contradictsDecision(prePrepare, decided)) return false;
+  stopSigning(pbft, `${forkReason} ${n}`, [contradictedWrite(decided)]);
   return true;
 }
 

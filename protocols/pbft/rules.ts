@@ -384,6 +384,15 @@ export function reasonToRefuseNewView(
     : 'wrong-pre-prepares';
 }
 
+/**
+ * Whether a pre-prepare of a valid NEW-VIEW drops a decision of an earlier view, which needs more than f Byzantine
+ * replicas (§4.5.1; P31). A decision of the same view proves only that its primary signed two NEW-VIEWs. One of a later
+ * view proves nothing: that view may have dropped a batch that never committed.
+ */
+export function contradictsDecision({ view, digest }: PrePrepare, decided: Commit): boolean {
+  return decided.view < view && decided.digest !== digest;
+}
+
 // The rules of timers (§4.5.2): what a replica waits for, and for how long.
 
 /**

@@ -4,7 +4,7 @@ import { type GrownTimers, noGrownTimers } from '#protocols/shared/kit/grown-tim
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import type { Effect } from '#protocols/shared/contract/replica.ts';
+import type { Effect, Write } from '#protocols/shared/contract/replica.ts';
 import type { RequestOutcome } from '#protocols/shared/contract/service/sessions.ts';
 import type { AnswerCounts } from '#protocols/shared/kit/answers.ts';
 import type { ChunkedState } from '#protocols/shared/kit/certified-state.ts';
@@ -221,11 +221,15 @@ export function committedOutcome(
   return outcome && outcome.index <= state.executedCount ? outcome : null;
 }
 
-/** The fault model is broken: from now on this replica signs and executes nothing, even after a restart. */
-export function stopSigning(core: SlotsCore, reason: string): void {
+/**
+ * The fault model is broken: from now on this replica signs and executes nothing, even after a restart.
+ *
+ * @param grounds the protocol's records of what it saw; they are stored in one write with the reason
+ */
+export function stopSigning(core: SlotsCore, reason: string, grounds: readonly Write[] = []): void {
   const { state, effects } = core;
   state.stopReason = reason;
   core.ordering.onStopped?.();
-  effects.push({ type: 'persist', writes: [stopSigningWrite(reason)] });
+  effects.push({ type: 'persist', writes: [stopSigningWrite(reason), ...grounds] });
   effects.push({ type: 'note', note: { note: 'assumptionBroken', text: reason } });
 }

@@ -233,9 +233,12 @@ describe('[P18] [PS11] a new view', () => {
     expect(sentOfType(fetched, 'COMMIT')).toHaveLength(1);
   });
 
-  test('does not stop this replica if a later view has decided another batch', () => {
+  test.each([
+    ['a later view', 2],
+    ['its own view, after another NEW-VIEW of the same primary,', 1],
+  ])('[P31] does not stop this replica if %s has decided another batch', (_which, view) => {
     const bench = new PbftTestBench({ self: r(3) });
-    bench.receive(decided(2, 1, batch(2)));
+    bench.receive(decided(view, 1, batch(2)));
     bench.receive(messageWith(good));
     expect(bench.state).toMatchObject({ view: 1, executed: 1, stopReason: null });
   });
@@ -263,7 +266,7 @@ describe('[P18] [PS11] a new view', () => {
     ]);
   });
 
-  test('stops this replica if it contradicts an executed slot: more than f replicas lie', () => {
+  test('[P31] stops this replica for good if it contradicts an earlier decision: more than f replicas lie', () => {
     const bench = new PbftTestBench({ self: r(3) });
     bench.prePrepare(0, 1, batch(1));
     bench.prepare([1, 2], 0, 1, batch(1));
@@ -272,6 +275,20 @@ describe('[P18] [PS11] a new view', () => {
     const effects = bench.receive(messageWith(newView(1, [other, ...emptyViewChanges(1, [0, 1])])));
     expect(noteEffectsOf(effects).at(-1)?.note).toBe('assumptionBroken');
     expect(bench.receive(messageWith(viewChange(r(2), 5)))).toEqual([]);
+    const again = new PbftTestBench({ self: r(3), disk: bench.disk });
+    expect(again.state.stopReason).toBe(bench.state.stopReason);
+  });
+
+  test('[P31] gets the votes of a replica that release 0.6.0 stopped for a second NEW-VIEW', () => {
+    const bench = new PbftTestBench({ self: r(3) });
+    bench.receive(messageWith(good));
+    const reason = 'another batch than the committed one is proposed for slot 1';
+    const again = new PbftTestBench({
+      self: r(3),
+      disk: new Map(bench.disk).set('stopped', reason),
+    });
+    const fetched = again.receive({ type: 'BATCH', n: 1, batch: batch(1) });
+    expect([again.state.stopReason, sentOfType(fetched, 'PREPARE').length]).toEqual([null, 1]);
   });
 });
 

@@ -178,13 +178,17 @@ function refusePrePrepare(
   pbft.effects.push({ type: 'note', note });
 }
 
-/** Keeps `batch` and drops batches that nothing in the slot refers to any more (K11). */
+/**
+ * Keeps `batch` and drops batches that nothing in the slot refers to any more (K11). A liar may hide a certificate for a
+ * dropped batch, so no honest primary relies on a certificate alone (P32).
+ */
 function keepBatch({ effects }: Pbft, slot: Slot, digest: string, batch: Batch): void {
   const referencedDigests = [
     digest,
     slot.prePrepare?.body.digest,
     slot.preparedCertificate?.prePrepare.body.digest,
     slot.decision?.digest,
+    ...slot.shownDigests.values(),
   ];
   for (const other of slot.batches.keys()) {
     if (referencedDigests.includes(other)) continue;
@@ -197,8 +201,8 @@ function keepBatch({ effects }: Pbft, slot: Slot, digest: string, batch: Batch):
 }
 
 /**
- * Keeps a missing batch that a pre-prepare or a decision names, and goes on with its slot. Any replica may send it
- * (§4.4; P18).
+ * Keeps a missing batch that a pre-prepare, a decision or a VIEW-CHANGE names, and goes on with its slot. Any replica
+ * may send it (§4.4; P18, P32).
  */
 export function onBatch(pbft: Pbft, n: number, batch: Batch): void {
   const { state } = pbft;
@@ -221,7 +225,8 @@ export function onBatch(pbft: Pbft, n: number, batch: Batch): void {
 /** Digests whose batches the slot still needs. */
 export function missingBatches(slot: Slot): string[] {
   const missing: string[] = [];
-  for (const digest of [slot.prePrepare?.body.digest, slot.decision?.digest]) {
+  const { prePrepare, decision, shownDigests } = slot;
+  for (const digest of [prePrepare?.body.digest, decision?.digest, ...shownDigests.values()]) {
     if (digest === undefined || missing.includes(digest)) continue;
     if (batchOf(slot, digest) === null) missing.push(digest);
   }

@@ -80,11 +80,16 @@ export const shortTimeoutOf = ({ electionTicksMin }: Timing): Ticks =>
 
 /** A busy primary proposes, votes or answers a STATUS. A crashed one does not, so it needs less patience (P29). */
 function startSilenceTimer(pbft: Pbft): void {
+  pbft.state.isPrimarySilent = true;
+  setShortTimer(pbft, timers.silence);
+}
+
+/** Sets a timer that ends before those of {@link setViewTimer}, and grows like them (P29, P32). */
+export function setShortTimer(pbft: Pbft, timer: string): void {
   const { state, rules, context, effects } = pbft;
-  state.isPrimarySilent = true;
   const ticks =
     shortTimeoutOf(context.timing) * rules.backoffFactor(state) + sendingAllowance(pbft);
-  effects.push({ type: 'setTimer', timer: timers.silence, ticksMin: ticks, ticksMax: ticks });
+  effects.push({ type: 'setTimer', timer, ticksMin: ticks, ticksMax: ticks });
 }
 
 /** Records whom `batch` serves (P27, P30). Call it before `batch` executes. */

@@ -73,6 +73,7 @@ import {
   fetchMissingBatches,
   joinOnComplaints,
   newViewOf,
+  onBatchesTimeout,
   onComplaint,
   onNewView,
   onNewViewTimeout,
@@ -84,6 +85,7 @@ import {
   prepareNewViewSlots,
   relayNewView,
   requeueRequests,
+  sendNewViewIfReady,
   sendViewChange,
 } from './view-change.ts';
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
@@ -130,6 +132,7 @@ export function createReplica(
       if ('from' in event && event.from === primaryOf(state.view, setting))
         state.isPrimarySilent = false;
       handleEvent(pbft, event);
+      sendNewViewIfReady(pbft);
       fillWindow(pbft);
       updateTransfer(pbft);
       proposeQueuedBatches(pbft);
@@ -226,6 +229,8 @@ function onTimeout(pbft: Pbft, timer: string): void {
       return onNewViewTimeout(pbft);
     case timers.viewChange:
       return onViewChangeTimeout(pbft);
+    case timers.batches:
+      return onBatchesTimeout(pbft);
     case timers.status:
       return onStatusTimeout(pbft);
     case timers.probe:
@@ -370,7 +375,8 @@ function restoreSlot(state: PbftState, recovered: RecoveredSlot): void {
   const slot = ensureSlot(state, n);
   slot.preparedCertificate = preparedCertificate;
   for (const [digest, batch] of batches) slot.batches.set(digest, batch);
-  if (!state.isViewActive || prePrepare?.body.view !== state.view) return;
+  // During a view change, the pre-prepare of the last active view still holds its batch for the next one (P32).
+  if (prePrepare?.body.view !== (state.newView?.body.view ?? 0)) return;
   state.lastProposedSlot = Math.max(state.lastProposedSlot, n);
   // A primary stores its own pre-prepare unsigned, and counts it only once the host has signed it.
   if (prePrepare.signature !== notYetSigned) slot.prePrepare = prePrepare;
@@ -412,6 +418,7 @@ function onWake(pbft: Pbft): void {
   state.awaitedRequest = null;
   cancelTurnTimer(pbft);
   state.progressAtTimerStart = null;
+  state.batchWait = 'none';
   state.answered.clear();
   if (state.awaitsNewView) {
     state.awaitsNewView = false;

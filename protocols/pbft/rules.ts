@@ -349,6 +349,26 @@ export function newViewPrePrepares(viewChanges: readonly Signed<ViewChange>[]): 
   return { stableCheckpoint, slots };
 }
 
+/**
+ * Whether an honest replica is sure to have the batch of a slot that a NEW-VIEW would propose again, though its primary
+ * may lack it. A certificate alone does not show that: a liar may have hidden it until the voters replaced the batch. Our
+ * addition, since the paper's replicas keep every request until a checkpoint, however many views pass (P32).
+ *
+ * @param shown the certificates for this slot and digest, one for each VIEW-CHANGE that has one
+ */
+export function isBatchSurelyKept(
+  n: number,
+  shown: readonly PreparedCertificate[],
+  { view, stable, provenCheckpoint, setting }: PbftState,
+): boolean {
+  // The slot is committed, so its batch is kept until a state replaces it.
+  if (n <= (provenCheckpoint ?? stable).n) return true;
+  // One of f + 1 replicas is honest, and keeps the batch of its certificate.
+  if (shown.length >= weakQuorumOf(setting)) return true;
+  // No view lies in between, in which the honest voters could have accepted another batch.
+  return shown.some(({ prePrepare }) => prePrepare.body.view === view - 1);
+}
+
 /** Whether the NEW-VIEW is valid (P18). The host checks its signature. */
 export function isValidNewView(newView: Signed<NewView>, setting: Setting): boolean {
   return reasonToRefuseNewView(newView, setting) === null;

@@ -43,10 +43,12 @@ interface Decision {
 /** What this replica knows about one sequence number `n` with h < n <= H. */
 export interface Slot {
   readonly n: number;
-  /** The pre-prepare accepted in the current view. The primary's own counts once its host has signed it (P5). */
+  /** The pre-prepare accepted in the last active view. The primary's own counts once its host has signed it (P5). */
   prePrepare: Signed<PrePrepare> | null;
-  /** The known batches of the pre-prepare, the prepared certificate and the decision, by digest. */
+  /** By digest: the known batches of the pre-prepare, the prepared certificate, the decision and `shownDigests`. */
   readonly batches: Map<string, Batch>;
+  /** On the primary of a pending view: the batches that it needs for its NEW-VIEW, one per VIEW-CHANGE at most (P32). */
+  readonly shownDigests: Map<ReplicaId, string>;
   /** One PREPARE of each signer. Votes of views before the current one are dropped (K4, K11). */
   readonly prepares: Map<ReplicaId, Signed<Prepare>>;
   /** One COMMIT of each signer. Votes of an earlier view stay until the next view begins (P13). */
@@ -104,6 +106,8 @@ export interface PbftState extends SlotState<DecidedMessage> {
   ownViewChange: ViewChange | null;
   /** The last view for which this replica made a NEW-VIEW. It makes only one for each view (P22). */
   newViewSentFor: number;
+  /** On the primary of a pending view: its wait for the batches that view changes name (P32). */
+  batchWait: 'none' | 'running' | 'over';
   /** One VIEW-CHANGE of each signer, chosen by `replacesViewChange`. Keeping only one bounds the memory (K11). */
   readonly viewChanges: Map<ReplicaId, Signed<ViewChange>>;
 
@@ -181,6 +185,7 @@ export function initialState(
     newViewStableSlot: 0,
     ownViewChange: null,
     newViewSentFor: 0,
+    batchWait: 'none',
     viewChanges: new Map(),
     overdueWait: null,
     complaints: new Map(),
@@ -227,6 +232,7 @@ export function ensureSlot({ slots }: PbftState, n: number): Slot {
       n,
       prePrepare: null,
       batches: new Map(),
+      shownDigests: new Map(),
       prepares: new Map(),
       commits: new Map(),
       preparedCertificate: null,
@@ -275,6 +281,8 @@ export const timers = {
   newView: 'new view',
   /** When it expires, a VIEW-CHANGE that only the next primary has goes to all (P28). */
   viewChange: 'view change',
+  /** Ends the new primary's wait for the batches that view changes name (P32). */
+  batches: 'batches',
   /** Runs while work is outstanding. If there is no progress until it expires, this replica sends STATUS. */
   status: 'status',
   /** When it expires, a lagging replica fetches from the next peer (K23). */

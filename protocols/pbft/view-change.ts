@@ -16,7 +16,15 @@ import {
   viewWrite,
 } from './durable.ts';
 import type { ViewChangeReason } from './events.ts';
-import type { Complaint, NewView, PrePrepare, ViewChange, ViewChangeMessage } from './messages.ts';
+import {
+  type Complaint,
+  type NewView,
+  nullDigest,
+  type PreparedCertificate,
+  type PrePrepare,
+  type ViewChange,
+  type ViewChangeMessage,
+} from './messages.ts';
 import { takeTurn } from '#protocols/shared/kit/turns.ts';
 import { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import { advanceSlot, missingBatches, noteProposed, sendPrepare, sendToAll } from './ordering.ts';
@@ -36,6 +44,7 @@ import {
   cancelRequestTimer,
   cancelTurnTimer,
   countTimeoutWithoutTurn,
+  setShortTimer,
   shortTimeoutOf,
 } from './pacemaker.ts';
 import { isLarge, primaryOf } from './setting.ts';
@@ -104,6 +113,8 @@ function startViewChange(
   state.view = view;
   state.isViewActive = false;
   state.failedViewCount++;
+  state.batchWait = 'none';
+  for (const slot of state.slots.values()) slot.shownDigests.clear();
   state.ownViewChange = buildViewChange(view, pbft);
   state.overdueWait = null;
   state.complaintCertificate = certificate;
@@ -212,22 +223,85 @@ function processViewChanges(pbft: Pbft): void {
   if (laterView !== null) return startViewChange(pbft, laterView, 'others-move');
   if (state.isViewActive) return;
   if (rules.mustAwaitNewView(state.viewChanges.values(), state)) startNewViewTimer(pbft);
-  sendNewViewIfReady(pbft);
 }
 
-/** Sends the NEW-VIEW if this replica is the new primary and has a quorum of view changes (P17). */
-function sendNewViewIfReady(pbft: Pbft): void {
+/**
+ * Sends the NEW-VIEW if this replica is the new primary and has a quorum of view changes (P17). Called after every step,
+ * since a batch or a checkpoint may be the last thing that it waits for (P32).
+ */
+export function sendNewViewIfReady(pbft: Pbft): void {
   const { state, rules, effects } = pbft;
   const { view, self, setting } = state;
+  if (state.isViewActive || state.stopReason !== null) return;
   if (primaryOf(view, setting) !== self || state.newViewSentFor >= view) return;
-  const viewChanges = rules.newViewQuorum(state.viewChanges, view, setting);
-  if (!viewChanges) return;
+  const anyQuorum = rules.newViewQuorum(state.viewChanges, view, setting);
+  if (!anyQuorum) return;
+  const viewChanges = quorumWithBatches(pbft) ?? (state.batchWait === 'over' ? anyQuorum : null);
+  if (!viewChanges) return awaitBatches(pbft);
   state.newViewSentFor = view;
   const body = newViewOf(pbft, view, viewChanges);
   effects.push({ type: 'persist', writes: [ownNewViewWrite(body)] });
   const slots = body.prePrepares.length;
   effects.push({ type: 'note', note: { note: 'newViewSaid', view, slots } });
   sendToAll(pbft, { type: 'NEW-VIEW', statement: toBeSigned(self, body) });
+}
+
+/**
+ * A quorum of view changes whose batches the backups can get; `null` if there is none yet. Any quorum is safe (§4.5.1),
+ * so a VIEW-CHANGE is left out while its batch is missing. The honest replicas alone are a quorum, and each hands over
+ * the batches of its certificates. Our addition (P32).
+ */
+function quorumWithBatches(pbft: Pbft): NewView['viewChanges'] | null {
+  const { state, rules } = pbft;
+  const candidates = new Map(state.viewChanges);
+  for (;;) {
+    const quorum = rules.newViewQuorum(candidates, state.view, state.setting);
+    if (!quorum) return null;
+    const { slots } = rules.newViewPrePrepares(quorum);
+    const owing = slots.flatMap(({ n, digest }) => requireBatch(pbft, n, digest));
+    if (owing.length === 0) return quorum;
+    for (const signer of owing) candidates.delete(signer);
+  }
+}
+
+/**
+ * Keeps a batch for the NEW-VIEW, or asks for it if it is missing. Returns the replicas that have shown its certificate
+ * and still owe the batch (P32).
+ */
+function requireBatch({ state, rules, effects }: Pbft, n: number, digest: string): ReplicaId[] {
+  const shown = new Map<ReplicaId, PreparedCertificate>();
+  for (const [signer, { body }] of state.viewChanges) {
+    const certificate = body.prepared.find(({ prePrepare }) => prePrepare.body.n === n);
+    if (body.view === state.view && certificate?.prePrepare.body.digest === digest)
+      shown.set(signer, certificate);
+  }
+  if (digest === nullDigest || rules.isBatchSurelyKept(n, [...shown.values()], state)) return [];
+  const signers = [...shown.keys()];
+  // The VIEW-CHANGE has proven a checkpoint, so a state transfer will move the window.
+  if (!rules.isInWindow(n, state)) return signers;
+
+  const slot = ensureSlot(state, n);
+  const unasked = signers.filter((id) => id !== state.self && slot.shownDigests.get(id) !== digest);
+  for (const signer of signers) slot.shownDigests.set(signer, digest);
+  if (slot.batches.has(digest)) return [];
+  if (unasked.length > 0)
+    effects.push({ type: 'send', to: unasked, message: { type: 'FETCH-BATCH', n, digest } });
+  return signers;
+}
+
+/** Begins the new primary's wait for missing batches, or for view changes that need none (P32). */
+function awaitBatches(pbft: Pbft): void {
+  const { state } = pbft;
+  if (state.batchWait !== 'none') return;
+  state.batchWait = 'running';
+  setShortTimer(pbft, timers.batches);
+  // Liars may have shown their complaints to only some, and the rest must leave the view now (P28).
+  if (isLarge(state.setting) && state.ownViewChange) sendViewChange(pbft, state.ownViewChange);
+}
+
+/** The backups will soon give up this view, so its primary now takes any quorum: they may still get the batches (P32). */
+export function onBatchesTimeout({ state }: Pbft): void {
+  if (state.batchWait === 'running') state.batchWait = 'over';
 }
 
 /** Builds ⟨NEW-VIEW, v, V, O⟩: computes the pre-prepares O from the view changes V. */
@@ -301,6 +375,7 @@ function dropEarlierViews({ state, rules }: Pbft): void {
   const { view } = state;
   for (const slot of state.slots.values()) {
     if (slot.prePrepare && slot.prePrepare.body.view < view) slot.prePrepare = null;
+    slot.shownDigests.clear();
     for (const votes of [slot.prepares, slot.commits]) {
       for (const [signer, { body }] of votes) {
         if (body.view < view) votes.delete(signer);

@@ -337,7 +337,7 @@ function checkSlot(slot: Slot, state: Readonly<PbftState>, violations: Violation
   if (prepares.size > setting.voters.length || commits.size > setting.voters.length) {
     fail('PI6', 'more votes than voters');
   }
-  if (batches.size > 4) fail('PI6', `${batches.size} batches`);
+  if (batches.size > 4 + setting.voters.length) fail('PI6', `${batches.size} batches`);
   if (slot.prePrepare && slot.prePrepare.body.view !== view && state.isViewActive) {
     fail('P5', 'a pre-prepare of another view');
   }

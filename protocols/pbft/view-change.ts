@@ -1,5 +1,6 @@
 /** The view change (§4.4): leaving a view with a VIEW-CHANGE, and entering the next one with its NEW-VIEW. */
 import { mayAnswer } from '#protocols/shared/kit/answers.ts';
+import { progressToEarlyEnd } from '#protocols/shared/kit/grown-timers.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
@@ -236,7 +237,7 @@ export function sendNewViewIfReady(pbft: Pbft): void {
   if (primaryOf(view, setting) !== self || state.newViewSentFor >= view) return;
   const anyQuorum = rules.newViewQuorum(state.viewChanges, view, setting);
   if (!anyQuorum) return;
-  const viewChanges = quorumWithBatches(pbft) ?? (state.batchWait === 'over' ? anyQuorum : null);
+  const viewChanges = quorumWithBatches(pbft) ?? (isBatchWaitOver(pbft) ? anyQuorum : null);
   if (!viewChanges) return awaitBatches(pbft);
   state.newViewSentFor = view;
   const body = newViewOf(pbft, view, viewChanges);
@@ -299,7 +300,16 @@ function awaitBatches(pbft: Pbft): void {
   if (isLarge(state.setting) && state.ownViewChange) sendViewChange(pbft, state.ownViewChange);
 }
 
-/** The backups will soon give up this view, so its primary now takes any quorum: they may still get the batches (P32). */
+/**
+ * Whether the backups will soon give up this view, also if their grown timers end early (K28). Its primary then takes any
+ * quorum: they may still get the batches (P32).
+ */
+function isBatchWaitOver(pbft: Pbft): boolean {
+  const { batchWait } = pbft.state;
+  return batchWait === 'over' || (batchWait === 'running' && progressToEarlyEnd(pbft) >= 1 / 2);
+}
+
+/** Ends the new primary's wait for batches (P32). */
 export function onBatchesTimeout({ state }: Pbft): void {
   if (state.batchWait === 'running') state.batchWait = 'over';
 }

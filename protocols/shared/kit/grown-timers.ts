@@ -96,14 +96,20 @@ function beginPeriod({ state, context, effects }: Core): void {
   effects.push({ type: 'setTimer', timer: networkProbeTimer, ticksMin: ticks, ticksMax: ticks });
 }
 
+/** How much of the required time the network has been fast: from 0, and a grown timer ends at 1. 0 if none runs. */
+export function progressToEarlyEnd(core: Core): number {
+  const { grownTimers: grown, setting } = core.state;
+  if (grown.running.size === 0) return 0;
+  const doublings = Math.floor(grown.endedCount / setting.voters.length);
+  const ticksNeeded = usualTicksOf(core) * 2 ** doublings;
+  return (grown.fastPeriods * retryPeriodOf(core.context.timing)) / ticksNeeded;
+}
+
 function endPeriod(core: Core): void {
   const { grownTimers: grown, setting } = core.state;
-  const { timing } = core.context;
-  const n = setting.voters.length;
-  const isFast = grown.responders.size + 1 >= byzantineQuorum(n);
+  const isFast = grown.responders.size + 1 >= byzantineQuorum(setting.voters.length);
   grown.fastPeriods = isFast ? grown.fastPeriods + 1 : 0;
-  const ticksNeeded = usualTicksOf(core) * 2 ** Math.floor(grown.endedCount / n);
-  if (grown.fastPeriods * retryPeriodOf(timing) < ticksNeeded) return beginPeriod(core);
+  if (progressToEarlyEnd(core) < 1) return beginPeriod(core);
   grown.endedCount++;
   for (const timer of grown.running) {
     core.effects.push({ type: 'setTimer', timer, ticksMin: 1, ticksMax: 1 });

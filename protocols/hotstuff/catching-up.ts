@@ -1,5 +1,6 @@
 /** How a replica that fell behind catches up: by the blocks that it lacks, or by a whole state. */
 import { mayAnswer, sendAnswer } from '#protocols/shared/kit/answers.ts';
+import { evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
 import {
   serveChunks,
@@ -47,6 +48,7 @@ import { addBlock, isValidQC, onCertified } from './ordering.ts';
 import { type Snapshot, parseState } from './setting.ts';
 import {
   type HotStuff,
+  type HotStuffState,
   send,
   note,
   type BlockFetch,
@@ -266,7 +268,10 @@ export function updateFetch(hotStuff: HotStuff): void {
     state.blockFetch = null;
     return;
   }
-  if (blockFetch) return dropDownloadsUpTo(blockFetch.downloads, lastCommitted.height);
+  if (blockFetch) {
+    keepSuspendedBlock(state, blockFetch);
+    return dropDownloadsUpTo(blockFetch.downloads, lastCommitted.height);
+  }
   state.blockFetch = {
     blockDigest: missingQC.block,
     aboveHeight: lastCommitted.height,
@@ -276,9 +281,36 @@ export function updateFetch(hotStuff: HotStuff): void {
     chunksAtTurnStart: 0,
     offers: new Map(),
     downloads: emptyDownloads(),
+    proposedBlocks: new Map(),
   };
+  keepSuspendedBlock(state, state.blockFetch);
   switchPeer(hotStuff, state.blockFetch, pickFetchPeer(state));
   askForBlocks(hotStuff, state.blockFetch, lastCommitted.height);
+}
+
+/** More views than this rarely pass during one round trip. Each block may fill a message (K11). */
+const proposedBlocksMax = 8;
+
+/**
+ * Keeps a proposed block that lacks its parent, also after its view. A busy chain grows by a block in each round trip, so
+ * a replica that only fetched would stay behind for ever, and never vote (C13).
+ */
+function keepSuspendedBlock(
+  { suspendedProposal }: HotStuffState,
+  { proposedBlocks }: BlockFetch,
+): void {
+  if (!suspendedProposal) return;
+  proposedBlocks.set(suspendedProposal.statement.body.block, suspendedProposal.block);
+  evictOldest(proposedBlocks, proposedBlocksMax);
+}
+
+/** Adds the certified block `digest` and its ancestors, if the kept proposals link it to the tree. Returns it, or `null`. */
+function addProposedBranch(hotStuff: HotStuff, fetching: BlockFetch, digest: string): Node | null {
+  const known = hotStuff.state.nodes.get(digest);
+  const block = fetching.proposedBlocks.get(digest);
+  if (known || !block) return known ?? null;
+  const parent = addProposedBranch(hotStuff, fetching, block.justify.block);
+  return parent && addBlock(hotStuff, block, { parent, digest });
 }
 
 function switchPeer(hotStuff: HotStuff, fetching: BlockFetch, peer: ReplicaId): void {
@@ -428,6 +460,8 @@ export function onBlocks(
     blockFetch.failureCount = 0;
     blockFetch.reachedHeight = last.height;
   }
+  const missingQC = missingBlockQC(state);
+  if (missingQC) addProposedBranch(hotStuff, blockFetch, missingQC.block);
   // A response to an older request triggers no new one: two requests in flight would fetch each block twice (K24).
   const isAwaited = blocks[0]?.height === blockFetch.aboveHeight + 1;
   if (!isAwaited || !missingBlockQC(state)) return;

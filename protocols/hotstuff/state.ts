@@ -71,6 +71,8 @@ export interface BlockFetch {
   readonly offers: Map<ReplicaId, OfferedCheckpoint>;
   /** The state transfers in progress. Peers send a state if they have pruned the requested blocks (C15). */
   readonly downloads: Downloads<OfferedCheckpoint>;
+  /** By digest: the newest blocks that were proposed during this fetch, and lacked their parent. */
+  readonly proposedBlocks: Map<string, Block>;
 }
 
 export interface HotStuffState {

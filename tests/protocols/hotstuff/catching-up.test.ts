@@ -8,7 +8,7 @@ import {
   jolteonHarness,
 } from '#protocols/hotstuff/faults/index.ts';
 import { injectStep } from '../fixtures/simulation-driver.ts';
-import { put } from '../fixtures/ids.ts';
+import { put, r } from '../fixtures/ids.ts';
 import { HotStuffTestCluster, type HotStuffClusterOptions } from './test-cluster.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 
@@ -104,3 +104,25 @@ describe.each(bySuiteSize({ quick: variants.slice(0, 1), full: [...variants] }))
     }
   },
 );
+
+test('[C13] a replica votes again, although the others certify a block in each round trip', () => {
+  const cluster = new HotStuffTestCluster(7, { pace: 'lecture', switches: ['reputation'] });
+  const writeOn = (count: number): void => {
+    for (let i = 0; i < count; i++) {
+      cluster.write();
+      cluster.run(1_200);
+    }
+  };
+  writeOn(3);
+  cluster.cutOff(6);
+  writeOn(12);
+  cluster.mend();
+  writeOn(6);
+  cluster.sent.length = 0;
+  writeOn(4);
+  const sentTypes = cluster.sent.flatMap(({ from, message }) =>
+    from === r(6) ? message.type : [],
+  );
+  expect(sentTypes).toContain('VOTE');
+  expect(sentTypes).not.toContain('FETCH');
+});

@@ -35,7 +35,7 @@ import { prefixWithin, jsonSizeOf } from '#protocols/shared/kit/answer-sizes.ts'
 import { startProbing, type Probe, handleProbe } from '#protocols/shared/kit/probes.ts';
 import { digestOf, type Node, voteBodies } from './certificates.ts';
 import { makeStable, keepCheckpointDigest } from './execution.ts';
-import { stateInstallWrites } from './durable.ts';
+import { newCheckpointWrites } from './durable.ts';
 import type {
   HotStuffMessage,
   FetchState,
@@ -217,11 +217,18 @@ function installState(
 ): void {
   const { height, digest } = offer;
   const snapshot = { height, digest, ...chunks };
+  const { nodes } = hotStuff.state;
+  const oldNodes = [...nodes.values()];
   if (!restoreState(hotStuff, snapshot)) return;
   const stable: StableCheckpoint = { ...offer, snapshot };
   makeStable(hotStuff, stable);
-  hotStuff.effects.push({ type: 'persist', writes: stateInstallWrites(stable) });
+  hotStuff.effects.push({ type: 'persist', writes: newCheckpointWrites(stable) });
   note(hotStuff, { note: 'stateInstalled', height, from });
+  // The blocks above the state stay. A vote for one promised to hand it over, and a liar may still show its certificate.
+  for (const node of oldNodes) {
+    const parent = node.block && nodes.get(node.block.justify.block);
+    if (parent) addBlock(hotStuff, node.block, { parent, digest: node.digest });
+  }
 }
 
 /** Restores `snapshot`, whose block becomes the root of the tree. Returns `false` if the snapshot is malformed. */

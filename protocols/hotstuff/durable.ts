@@ -67,25 +67,18 @@ export function blockWrite(block: Block, digest: string): Write {
  * Replaces the last checkpoint and all blocks up to the new one. Use one `persist`, so that the disk always has a
  * checkpoint.
  */
-export function newCheckpointWrites(stable: StableCheckpoint): Write[] {
-  return checkpointWrites(stable, zeroPadded(stable.height + 1));
-}
-
-/** The writes that install a transferred state. They delete all blocks: those above the state are fetched again. */
-export function stateInstallWrites(stable: StableCheckpoint): Write[] {
-  return checkpointWrites(stable, '~');
-}
-
-function checkpointWrites(
-  { block, certificate, snapshot }: StableCheckpoint,
-  from: string,
-): Write[] {
+export function newCheckpointWrites({
+  height,
+  block,
+  certificate,
+  snapshot,
+}: StableCheckpoint): Write[] {
   const { chunks } = snapshot;
   return [
     { type: 'deleteRange', from: chunkPrefix, to: `${chunkPrefix}~` },
     putWrite('stable', { block, certificate, pieces: chunks.length }),
     ...chunks.map((chunk, i) => putWrite(chunkPrefix + zeroPadded(i), chunk)),
-    { type: 'deleteRange', from: blockPrefix, to: blockPrefix + from },
+    { type: 'deleteRange', from: blockPrefix, to: blockPrefix + zeroPadded(height + 1) },
   ];
 }
 

@@ -208,6 +208,33 @@ describe('[C15] a state for a replica that is far behind', () => {
     expect(again.service.digest()).toBe(giver.service.digest());
   });
 
+  test('deletes no block above it for which the replica has voted, also not from its disk', () => {
+    const bench = newBench();
+    const voted = blocks[stable.height + 1] as Block;
+    expect(sentVotesOf(bench.propose(...blocks.slice(0, voted.height))).at(-1)?.[0]).toBe(
+      voted.view,
+    );
+    // A liar shows a certificate for a block that is missing here, and answers the FETCH with a state.
+    bench.propose(last);
+    giver.timeout('answers');
+    const asks = bench.receive(proof, bench.state.fetchPeer);
+    served(bench, giver, asks, 'STATE');
+    for (const [piece, data] of stable.snapshot.chunks.entries())
+      bench.receive({ type: 'DATA', height: stable.height, piece, data }, r(0));
+    expect(bench.state.root.height).toBe(stable.height);
+
+    const block = certificate(voted).block;
+    const fetch = {
+      type: 'FETCH',
+      block,
+      above: voted.height - 1,
+      size: 1,
+      takesState: false,
+    } as const;
+    for (const holder of [bench, newBench(r(3), bench.disk)])
+      expect(sentOfType(holder.receive(fetch), 'BLOCKS')).toMatchObject([{ blocks: [voted] }]);
+  });
+
   test('that was half installed before a crash is fetched again, and nothing is lost', () => {
     const { bench, asks } = behind();
     served(bench, giver, asks, 'DATA');

@@ -23,7 +23,8 @@ export interface RequestOutcome {
 
 const sessionSchema = v.strictTuple([
   clientIdSchema,
-  integerSchema,
+  // A client may use the highest number. Once its result is evicted, the bound lies beyond it.
+  v.union([integerSchema, v.literal(limits.integerMax + 1)]),
   v.pipe(
     v.array(v.strictTuple([integerSchema, integerSchema, resultSchema])),
     v.maxLength(limits.resultsPerClientMax),

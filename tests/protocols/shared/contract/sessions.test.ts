@@ -43,6 +43,14 @@ describe('unacknowledged results', () => {
     expect(log.execute(c(0), essaysKept, essay)).toBe('done');
   });
 
+  test('the eviction of a result with the highest number leaves a state that replicas can load', () => {
+    const log = new Log();
+    log.execute(session(0, 1), limits.integerMax, essay);
+    for (let seq = 1; seq <= essaysKept; seq++) log.execute(session(0, 2), seq, essay);
+    log.restart();
+    expect(log.execute(session(0, 1), limits.integerMax, essay)).toBe('forgotten');
+  });
+
   test('a member that holds less than an equal quota loses nothing', () => {
     const log = new Log();
     const few = Math.floor(essaysKept / 4);

@@ -208,12 +208,14 @@ function onStart(hotStuff: HotStuff, durable: DurableState): void {
   if (durable.size === 0) return;
   const recovered = recover(durable);
   if (!recovered.ok) return stopSigning(hotStuff, recovered.error);
-  if (!restoreCheckpoint(hotStuff, recovered)) {
-    return stopSigning(hotStuff, 'stable: not the state that a quorum vouched for');
-  }
+  const damagedState = 'stable: not the state that a quorum vouched for';
+  if (!restoreCheckpoint(hotStuff, recovered)) return stopSigning(hotStuff, damagedState);
   restoreTree(hotStuff, recovered);
   note(hotStuff, { note: 'recovered', view: state.view, blocks: recovered.blocks.length });
-  if (recovered.stopReason !== null) {
+  // Release 0.6.0 took some valid states for damaged, and one client could bring them about.
+  const hasLoadedAfterAll =
+    recovered.stableCheckpoint !== null && recovered.stopReason === damagedState;
+  if (recovered.stopReason !== null && !hasLoadedAfterAll) {
     state.stopped = recovered.stopReason;
     return note(hotStuff, { note: 'assumptionBroken', text: recovered.stopReason });
   }

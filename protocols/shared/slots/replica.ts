@@ -1,6 +1,7 @@
 /** The entry points of the slot layer: recovery at the start, and the dispatch of its messages. */
 import { recordResponder } from '#protocols/shared/kit/grown-timers.ts';
 import { runLookupWithinQuota } from '#protocols/shared/kit/answers.ts';
+import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { onCheckpoint, sendCheckpoint } from './checkpoints.ts';
 import { onForwardedRequests } from './clients.ts';
@@ -62,10 +63,16 @@ export function loadStableCheckpoint(
   return true;
 }
 
-/** Resends the replica's own checkpoints after a restart. Returns `false` if it had stopped signing, which is final. */
+/**
+ * Resends the replica's own checkpoints after a restart. Returns `false` if it had stopped signing, which is final. Call it
+ * once {@link loadStableCheckpoint} has succeeded.
+ */
 export function resumeSigning(core: SlotsCore, stored: StoredSlotState): boolean {
-  core.state.stopReason = stored.stopReason;
-  if (stored.stopReason !== null) {
+  // Release 0.6.0 took some valid states for damaged, and one client could bring them about.
+  const hasLoadedAfterAll =
+    stored.stableCheckpoint !== null && stored.stopReason === corruptionError('stable');
+  if (stored.stopReason !== null && !hasLoadedAfterAll) {
+    core.state.stopReason = stored.stopReason;
     core.effects.push({
       type: 'note',
       note: { note: 'assumptionBroken', text: stored.stopReason },

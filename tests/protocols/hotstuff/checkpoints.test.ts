@@ -135,12 +135,16 @@ describe('[C14] pruning', () => {
     expect([...giver.state.nodes.values()].some(({ view }) => view === 10)).toBe(false);
   });
 
-  test('a state on the disk that no quorum vouched for is refused', () => {
+  test('a state on the disk that no quorum vouched for is refused, until it loads', () => {
     const { giver } = grown(30);
     const key = [...giver.disk.keys()].find((name) => name.startsWith('stable/')) ?? '';
     const disk = new Map(giver.disk);
     disk.set(key, `${String(disk.get(key))} `);
-    expect(newBench(r(2), disk).state.stopped).toContain('stable');
+    const refusing = newBench(r(2), disk);
+    expect(refusing.state.stopped).toContain('stable');
+    expect(newBench(r(2), refusing.disk).state.stopped).toContain('stable');
+    const readable = new Map([...refusing.disk, ...giver.disk]);
+    expect([readable.has('stopped'), newBench(r(2), readable).state.stopped]).toEqual([true, null]);
   });
 });
 

@@ -1,6 +1,7 @@
 /** What a replica of PBFT reads back from its disk, and what it repeats. Replica 1 of four, K = 2. */
 import { describe, expect, test } from 'vitest';
 import type { Json } from '#protocols/shared/contract/replica.ts';
+import { corruptionError } from '#protocols/shared/kit/corruption.ts';
 import { noteLines, sendLines } from '../fixtures/format-effects.ts';
 import { PbftTestBench } from './test-bench.ts';
 import {
@@ -99,6 +100,16 @@ describe('[P22] after a crash a replica', () => {
       [],
       expect.stringContaining('the disk'),
     ]);
+  });
+
+  test('signs again if the state that it took for damaged loads after all', () => {
+    const stoppedOn = (disk: ReadonlyMap<string, Json>) =>
+      new PbftTestBench({
+        ...narrowWindowOptions,
+        disk: new Map(disk).set('stopped', corruptionError('stable')),
+      }).state.stopReason;
+    expect(stoppedOn(benchStableAtTwo().disk)).toBeNull();
+    expect(stoppedOn(new Map())).toContain('the disk');
   });
 
   test('must be started first, and once', () => {

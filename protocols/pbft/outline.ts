@@ -111,6 +111,7 @@ const terms: Terms = {
     [timers.turn]: { actionText: 'Check that every member gets a turn' },
     [timers.newView]: { actionText: 'Ask for the next view' },
     [timers.viewChange]: { actionText: 'Send the view change to all' },
+    [timers.batches]: { actionText: 'Begin the view without the missing batches' },
     [timers.status]: { actionText: 'Ask for what is missing' },
     [timers.answers]: { actionText: 'Reset the answer quota' },
   },

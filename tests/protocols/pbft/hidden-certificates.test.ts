@@ -115,16 +115,28 @@ function hidingLiar(f: number, shownFrom: number) {
   });
 }
 
+interface Story {
+  readonly n: number;
+  readonly shownFrom: number;
+  readonly switches: string[];
+  /** What the honest replicas or the liars do when the network heals. */
+  readonly sequel: 'restart' | 'fall silent';
+}
+
 describe('[P32] liars show a certificate whose batch every honest replica has replaced', () => {
-  test.each<[string, number, number, string[], ('restart' | 'fall silent')?]>([
-    ['one of four', 4, 2, ['complaints']],
-    ['one of four, without complaints', 4, 2, []],
-    ['one of four, after it was the primary three times', 4, 10, ['complaints']],
-    ['one of four, and the others restart', 4, 2, ['complaints'], 'restart'],
-    ['one of four, which then falls silent', 4, 2, ['complaints'], 'fall silent'],
-    ['two of seven, with tentative execution', 7, 3, ['complaints', 'tentative-execution']],
-    ['three of ten', 10, 4, ['complaints']],
-  ])('%s: the next honest primary commits', (_who, n, shownFrom, switches, then) => {
+  test.each<[string, Partial<Story>]>([
+    ['one of four', {}],
+    ['one of four, without complaints', { switches: [] }],
+    ['one of four, after it was the primary three times', { shownFrom: 10 }],
+    ['one of four, and the others restart', { sequel: 'restart' }],
+    ['one of four, which then falls silent', { sequel: 'fall silent' }],
+    [
+      'two of seven, with tentative execution',
+      { n: 7, shownFrom: 3, switches: ['complaints', 'tentative-execution'] },
+    ],
+    ['three of ten', { n: 10, shownFrom: 4 }],
+  ])('%s: the next honest primary commits', (_who, story) => {
+    const { n = 4, shownFrom = 2, switches = ['complaints'], sequel } = story;
     const f = faultsTolerated(n);
     const liars = new Map(range(1, f + 1).map((i) => [r(i), hidingLiar(f, shownFrom)]));
     const cluster = new PbftTestCluster(n, { liars, switches });
@@ -143,11 +155,11 @@ describe('[P32] liars show a certificate whose batch every honest replica has re
     );
     expect([holders, cluster.settled.size]).toEqual([[], 0]);
 
-    for (const i of then === 'restart' ? present : []) {
+    for (const i of sequel === 'restart' ? present : []) {
       cluster.crash(i);
       cluster.restart(i);
     }
-    if (then === 'fall silent') cluster.stop = (from) => liars.has(from);
+    if (sequel === 'fall silent') cluster.stop = (from) => liars.has(from);
     cluster.mend();
     runUntil(cluster, () => cluster.settled.size === 1);
     expect(cluster.state(0).view).toBe(shownFrom + 1);

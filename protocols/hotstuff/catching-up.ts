@@ -289,11 +289,18 @@ export function updateFetch(hotStuff: HotStuff): void {
     offers: new Map(),
     downloads: emptyDownloads(),
     proposedBlocks: new Map(),
+    outrunCount: 0,
   };
   keepSuspendedBlock(state, state.blockFetch);
   switchPeer(hotStuff, state.blockFetch, pickFetchPeer(state));
   askForBlocks(hotStuff, state.blockFetch, lastCommitted.height);
 }
+
+/**
+ * The blocks of one command outrun a fetch at most this often, and then the chain rests. Until then a replica only
+ * fetches, as in release 0.6.0, so that stored scripts play as they did.
+ */
+const outrunCountMax = 4;
 
 /** More views than this rarely pass during one round trip. Each block may fill a message (K11). */
 const proposedBlocksMax = 8;
@@ -467,8 +474,10 @@ export function onBlocks(
     blockFetch.failureCount = 0;
     blockFetch.reachedHeight = last.height;
   }
+  if (newBlocks.length > 0 && last.digest === blockFetch.blockDigest) blockFetch.outrunCount++;
   const missingQC = missingBlockQC(state);
-  if (missingQC) addProposedBranch(hotStuff, blockFetch, missingQC.block);
+  if (missingQC && blockFetch.outrunCount > outrunCountMax)
+    addProposedBranch(hotStuff, blockFetch, missingQC.block);
   // A response to an older request triggers no new one: two requests in flight would fetch each block twice (K24).
   const isAwaited = blocks[0]?.height === blockFetch.aboveHeight + 1;
   if (!isAwaited || !missingBlockQC(state)) return;

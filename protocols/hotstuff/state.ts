@@ -73,6 +73,8 @@ export interface BlockFetch {
   readonly downloads: Downloads<OfferedCheckpoint>;
   /** By digest: the newest blocks that were proposed during this fetch, and lacked their parent. */
   readonly proposedBlocks: Map<string, Block>;
+  /** How often the requested block has arrived during this fetch, which goes on only if a newer one is missing by then. */
+  outrunCount: number;
 }
 
 export interface HotStuffState {

@@ -117,7 +117,7 @@ test('[C13] a replica votes again, although the others certify a block in each r
   cluster.cutOff(6);
   writeOn(12);
   cluster.mend();
-  writeOn(6);
+  writeOn(10);
   cluster.sent.length = 0;
   writeOn(4);
   const sentTypes = cluster.sent.flatMap(({ from, message }) =>

@@ -309,7 +309,7 @@ function isBatchWaitOver(pbft: Pbft): boolean {
   return batchWait === 'over' || (batchWait === 'running' && progressToEarlyEnd(pbft) >= 1 / 2);
 }
 
-/** Ends the new primary's wait for batches (P32). */
+/** Ends the new primary's wait for batches. Our addition (P32). */
 export function onBatchesTimeout({ state }: Pbft): void {
   if (state.batchWait === 'running') state.batchWait = 'over';
 }

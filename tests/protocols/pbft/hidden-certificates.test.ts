@@ -6,6 +6,7 @@ import type { PbftEffect, PbftState } from '#protocols/pbft/state.ts';
 import { faultsTolerated } from '#protocols/shared/contract/quorum.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { digestOf } from '#protocols/shared/slots/messages.ts';
+import { present } from '../../setup/present.ts';
 import { sendLines } from '../fixtures/format-effects.ts';
 import { r } from '../fixtures/ids.ts';
 import { benchInView, benchInViewChange, newViewMessage } from './fixtures.ts';
@@ -71,7 +72,7 @@ test('[P31] two valid NEW-VIEWs of one liar stop nobody: the other three answer 
   expect(cluster.state(3).stopReason).toBeNull();
   const { prePrepare, decision } = cluster.state(3).slots.get(1) ?? {};
   expect(decision?.commits[0]?.body.view).toBe(1);
-  expect(prePrepare?.body.digest).not.toBe(decision?.digest);
+  expect(present(prePrepare).body.digest).not.toBe(present(decision).digest);
 
   cluster.stop = (from) => from === r(1);
   cluster.writeEach(1);
@@ -140,14 +141,14 @@ describe('[P32] liars show a certificate whose batch every honest replica has re
     const f = faultsTolerated(n);
     const liars = new Map(range(1, f + 1).map((i) => [r(i), hidingLiar(f, shownFrom)]));
     const cluster = new PbftTestCluster(n, { liars, switches });
-    const present = [0, ...range(f + 1, n - f)];
+    const connected = [0, ...range(f + 1, n - f)];
     cluster.cutOff(...range(n - f, n));
     cluster.write();
     cluster.run(50);
     const lost = cluster.state(1).slots.get(1)?.preparedCertificate?.prePrepare.body.digest;
     runUntil(cluster, () => cluster.state(0).newView?.body.view === shownFrom);
     expect(cluster.state(0).newView?.body.prePrepares).toMatchObject([{ body: { digest: lost } }]);
-    const holders = present.filter((i) =>
+    const holders = connected.filter((i) =>
       cluster
         .state(i)
         .slots.get(1)
@@ -155,7 +156,7 @@ describe('[P32] liars show a certificate whose batch every honest replica has re
     );
     expect([holders, cluster.settled.size]).toEqual([[], 0]);
 
-    for (const i of sequel === 'restart' ? present : []) {
+    for (const i of sequel === 'restart' ? connected : []) {
       cluster.crash(i);
       cluster.restart(i);
     }

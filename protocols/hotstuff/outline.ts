@@ -21,6 +21,7 @@ import {
   chainedMessageCounts,
   detailSchema,
   basicMessageCounts,
+  jolteonMessageCounts,
   summarize,
   summarizeMessage,
 } from './summary.ts';
@@ -177,7 +178,7 @@ export type HotStuffOutline = BuiltInOutline<HotStuffMessage, HotStuffState, Hot
 interface VariantOptions {
   /** The variant's commit rule, which the search for culprits after a fork needs. */
   readonly commitRule: CommitRule;
-  /** Defaults to the message counts of the chained variants. */
+  /** Defaults to the message counts of chained HotStuff. */
   readonly messageCounts?: MessageCountSpec<HotStuffMessage>;
   readonly uiTerms?: Terms;
   /** Defaults to all switches. */
@@ -261,6 +262,7 @@ export const jolteonOutline = variantOutline('jolteon', 'Jolteon', {
   commitRule: twoChainRule,
   // Its paper pays for the shorter chain with a quadratic view change.
   offeredSwitches: switches,
+  messageCounts: jolteonMessageCounts,
   guideName: 'jolteonGuide',
   harnessName: 'jolteonHarness',
 });

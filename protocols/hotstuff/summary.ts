@@ -7,6 +7,9 @@ import type {
   CountFormula,
   MessageCountSpec,
   MessageClassifier,
+  LeaderChangeClassifier,
+  LeaderChangeSpec,
+  OutgoingMessage,
 } from '#protocols/shared/contract/display/counts.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 import { Deduplicator } from '#protocols/shared/kit/collections/deduplicator.ts';
@@ -448,6 +451,102 @@ class HotStuffClassifier implements MessageClassifier<HotStuffMessage> {
   }
 }
 
+/** How many proposals a replica's classifier keeps until the replica votes. */
+const proposalsRememberedMax = 16;
+
+/** What the count of a change needs to know of a proposal. */
+interface SeenProposal {
+  readonly height: number;
+  readonly isEmpty: boolean;
+  readonly hasTC: boolean;
+}
+
+/**
+ * A change takes the timeouts, what spreads their certificate, and the blocks that a chain without the failed view would
+ * not have needed. It ends with a block that has a TC, so the rotation of leaders by QCs is no change.
+ */
+class ViewChangeClassifier implements LeaderChangeClassifier<HotStuffMessage> {
+  readonly #emptyBlocksPerWrite: number;
+  readonly #proposals = new Map<number, SeenProposal>();
+  /** The last block that this replica proposed or voted for. */
+  #last = { view: 0, height: 0, isExtra: false };
+  /** The height of the last such block with commands. */
+  #commandHeight = 0;
+  /** The view of the last block with a TC. */
+  #era = 0;
+  /** Whether no new commands were proposed since that TC. */
+  #isRepairingChain = false;
+
+  /** @param emptyBlocksPerWrite how many blocks follow the last command if no view fails. */
+  constructor(emptyBlocksPerWrite: number) {
+    this.#emptyBlocksPerWrite = emptyBlocksPerWrite;
+  }
+
+  remember(message: HotStuffMessage): void {
+    if (message.type !== 'PROPOSAL') return;
+    const { view, height, batch } = message.block;
+    if (view <= this.#last.view) return;
+    this.#proposals.set(view, { height, isEmpty: batch.length === 0, hasTC: message.tc !== null });
+    if (this.#proposals.size > proposalsRememberedMax)
+      this.#proposals.delete(Math.max(...this.#proposals.keys()));
+  }
+
+  eraSought({ message, cause }: OutgoingMessage<HotStuffMessage>): number | null {
+    if (message.type === 'TIMEOUT') return message.statement.body.view + 1;
+    if (message.type === 'SYNC' || message.type === 'NEW-VIEW') {
+      if (cause?.message.type === 'TIMEOUT') return cause.message.statement.body.view + 1;
+      const timedOut = isPoll(message) ? undefined : message.sync.highTC?.[0]?.body.view;
+      return timedOut === undefined ? null : timedOut + 1;
+    }
+    this.remember(message);
+    const view = viewOfBlockIn(message);
+    if (view === null) return null;
+    this.#advanceTo(view);
+    return view === this.#last.view && this.#last.isExtra ? this.#era : null;
+  }
+
+  eraServed({ message, kind }: OutgoingMessage<HotStuffMessage>): number | null {
+    const isAtWork = message.type === 'PROPOSAL' || message.type === 'VOTE';
+    return (isAtWork && kind !== 'again') || isPoll(message) ? this.#era : null;
+  }
+
+  /** Takes the proposals up to `view`. Only the replica's own vote moves it on, since a liar can send any proposal. */
+  #advanceTo(view: number): void {
+    for (const [seen, proposal] of [...this.#proposals].sort(([a], [b]) => a - b)) {
+      if (seen > view) return;
+      this.#proposals.delete(seen);
+      const { height, isEmpty, hasTC } = proposal;
+      if (hasTC) this.#era = seen;
+      const isRepeated = height <= this.#last.height;
+      this.#isRepairingChain = (hasTC || this.#isRepairingChain) && (isEmpty || isRepeated);
+      if (!isEmpty) this.#commandHeight = height;
+      const isSurplus = height > this.#commandHeight + this.#emptyBlocksPerWrite;
+      this.#last = {
+        view: seen,
+        height,
+        isExtra: this.#isRepairingChain && (isRepeated || isSurplus),
+      };
+    }
+  }
+}
+
+/** Only a resting chain polls the replicas that lag (C23). */
+const isPoll = (message: HotStuffMessage): boolean => message.type === 'SYNC' && message.asks;
+
+/** The view of the block that `message` proposes, votes for or certifies. */
+function viewOfBlockIn(message: HotStuffMessage): number | null {
+  if (message.type === 'PROPOSAL') return message.block.view;
+  if (message.type === 'VOTE') return message.statement.body.view;
+  return 'certificate' in message ? message.certificate.view : null;
+}
+
+const leaderChangeOf = (emptyBlocksPerWrite: number): LeaderChangeSpec<HotStuffMessage> => ({
+  types: ['TIMEOUT', 'SYNC', 'NEW-VIEW', 'REQUEST', 'PROPOSAL', 'VOTE'],
+  caveat:
+    'The counts are of messages, not bytes. HotStuff’s messages carry certificates, so without aggregate signatures its bytes stay quadratic.',
+  createClassifier: () => new ViewChangeClassifier(emptyBlocksPerWrite),
+});
+
 const overheadKinds: readonly CountedKind[] = [
   { id: 'again', title: 'blocks, votes and certificates sent again' },
   { id: 'timeout', title: 'timeouts, with the last vote' },
@@ -468,13 +567,20 @@ const countFormula = (text: string, event: CountedEvent): CountFormula => ({
 const highestBlockHeight: MessageCountSpec<HotStuffMessage>['decisionCount'] = (summary) =>
   Math.max(0, ...(treeOf(summary)?.blocks ?? []).map(({ height }) => height));
 
-/** The message counts of chained HotStuff and Jolteon: one round of votes for each block. */
+/** The message counts of chained HotStuff: one round of votes for each block. */
 export const chainedMessageCounts: MessageCountSpec<HotStuffMessage> = {
   kinds: countedKindsOf('PROPOSAL', 'VOTE'),
   overheadKinds,
   formulas: [countFormula('2(n − 1)', 'block')],
   decisionCount: highestBlockHeight,
   createClassifier: () => new HotStuffClassifier(),
+  leaderChange: leaderChangeOf(3),
+};
+
+/** Jolteon commits one block earlier. */
+export const jolteonMessageCounts: MessageCountSpec<HotStuffMessage> = {
+  ...chainedMessageCounts,
+  leaderChange: leaderChangeOf(2),
 };
 
 /** The message counts of basic HotStuff: three rounds of votes, each followed by its certificate. */
@@ -484,4 +590,5 @@ export const basicMessageCounts: MessageCountSpec<HotStuffMessage> = {
   formulas: [countFormula('8(n − 1)', 'decision')],
   decisionCount: highestBlockHeight,
   createClassifier: () => new HotStuffClassifier(),
+  leaderChange: leaderChangeOf(0),
 };

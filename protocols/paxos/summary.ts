@@ -4,6 +4,8 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type {
   MessageCountSpec,
+  LeaderChangeClassifier,
+  LeaderChangeSpec,
   MessageClassifier,
 } from '#protocols/shared/contract/display/counts.ts';
 import {
@@ -251,6 +253,60 @@ function messageCountsOf(
   };
 }
 
+/** A change takes phase 1, and phase 2 for the slots in which the promises report votes (MP4). */
+function createLeaderChangeClassifier(): LeaderChangeClassifier<PaxosMessage> {
+  let reported = { ballot: 0, slot: 0 };
+  const notePromise = (message: PaxosMessage): void => {
+    if (message.type !== 'Promise' || message.ballot < reported.ballot) return;
+    const known = message.ballot === reported.ballot ? reported.slot : 0;
+    const slot = Math.max(known, ...message.votes.map((vote) => vote.slot));
+    reported = { ballot: message.ballot, slot };
+  };
+  const ifReported = (ballot: number, slot: number): number | null =>
+    ballot === reported.ballot && slot > 0 && slot <= reported.slot ? ballot : null;
+  return {
+    remember: notePromise,
+    eraSought({ message, cause }) {
+      notePromise(message);
+      switch (message.type) {
+        case 'PreVote':
+        case 'PreVoteResponse':
+        case 'Prepare':
+        case 'Promise':
+          return message.ballot;
+        case 'Refused':
+          return cause?.message.type === 'Prepare' ? message.ballot : null;
+        case 'Accept':
+        case 'Accepted': {
+          const count = message.type === 'Accept' ? message.values.length : message.count;
+          return count > 0 ? ifReported(message.ballot, message.slot + count - 1) : null;
+        }
+        case 'Commit':
+          return ifReported(message.ballot, message.decidedUpTo);
+        default:
+          return null;
+      }
+    },
+    eraServed: ({ message }) =>
+      message.type === 'Accept' || message.type === 'Accepted' ? message.ballot : null,
+  };
+}
+
+const leaderChange: LeaderChangeSpec<PaxosMessage> = {
+  types: [
+    'PreVote',
+    'PreVoteResponse',
+    'Prepare',
+    'Promise',
+    'Refused',
+    'Accept',
+    'Accepted',
+    'Commit',
+    'ForwardRequests',
+  ],
+  createClassifier: createLeaderChangeClassifier,
+};
+
 const phaseTwoTitles = { Accept: 'accepts', Accepted: 'their answers' };
 const phaseTwoMessageCounts = { Accept: 1, Accepted: 1 };
 
@@ -265,25 +321,25 @@ export const singleDecreeMessageCounts = messageCountsOf(
   ],
 );
 
-export const multiPaxosMessageCounts = messageCountsOf(
-  { ...phaseTwoTitles, Commit: 'news of the decision' },
-  [
+export const multiPaxosMessageCounts: MessageCountSpec<PaxosMessage> = {
+  ...messageCountsOf({ ...phaseTwoTitles, Commit: 'news of the decision' }, [
     {
       title: 'by itself',
       text: '3(n − 1)',
       messagesPerPeer: () => ({ ...phaseTwoMessageCounts, Commit: 1 }),
     },
     { title: 'in a stream', text: '2(n − 1)', messagesPerPeer: () => phaseTwoMessageCounts },
-  ],
-);
+  ]),
+  leaderChange,
+};
 
-export const fastPaxosMessageCounts = messageCountsOf(
-  { Propose: 'proposals', Vote: 'votes, from all to all' },
-  [
+export const fastPaxosMessageCounts: MessageCountSpec<PaxosMessage> = {
+  ...messageCountsOf({ Propose: 'proposals', Vote: 'votes, from all to all' }, [
     {
       title: 'without a collision',
       text: '(n − 1)(n + 1)',
       messagesPerPeer: (n) => ({ Propose: 1, Vote: n }),
     },
-  ],
-);
+  ]),
+  leaderChange,
+};

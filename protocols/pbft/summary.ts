@@ -4,7 +4,9 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type {
   MessageCounts,
   MessageCountSpec,
+  LeaderChangeClassifier,
   MessageClassifier,
+  OutgoingMessage,
   CausingMessage,
 } from '#protocols/shared/contract/display/counts.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
@@ -289,6 +291,58 @@ class PbftClassifier implements MessageClassifier<PbftMessage> {
   }
 }
 
+/** A change takes the complaints, the view change, and a second round for each slot above the stable checkpoint (§4.4). */
+class ViewChangeClassifier implements LeaderChangeClassifier<PbftMessage> {
+  /** The view in which this replica first sent each type of message for a slot. */
+  readonly #firstViews = new Map<string, number>();
+  /** The view that this replica's complaint asks for; 0 without a complaint. */
+  #complaintView = 0;
+
+  eraSought({ message }: OutgoingMessage<PbftMessage>): number | null {
+    switch (message.type) {
+      case 'COMPLAINT':
+        this.#complaintView = message.statement.body.view;
+        return this.#complaintView;
+      case 'VIEW-CHANGE':
+      case 'NEW-VIEW':
+        return message.statement.body.view;
+      case 'PRE-PREPARE':
+      case 'PREPARE':
+      case 'COMMIT': {
+        const { n, view } = message.statement.body;
+        return view > this.#firstViewOf(`${message.type} ${n}`, view) ? view : null;
+      }
+      default:
+        return null;
+    }
+  }
+
+  eraServed({ message, cause }: OutgoingMessage<PbftMessage>): number | null {
+    const { type } = message;
+    if (type === 'STATUS' && message.active && !message.complains) {
+      this.#complaintView = 0;
+      return message.view;
+    }
+    const isVote = type === 'PRE-PREPARE' || type === 'PREPARE' || type === 'COMMIT';
+    if (!isVote || cause?.message.type === 'STATUS') return null;
+    // A replica that complains keeps voting in the old view (P24).
+    const { view } = message.statement.body;
+    return view >= this.#complaintView ? view : null;
+  }
+
+  #firstViewOf(key: string, view: number): number {
+    const known = this.#firstViews.get(key);
+    if (known !== undefined) return known;
+    this.#firstViews.set(key, view);
+    if (this.#firstViews.size > 3 * slotsRememberedMax) {
+      // A map keeps the order of insertion, so its first key is the oldest.
+      const [oldest = ''] = this.#firstViews.keys();
+      this.#firstViews.delete(oldest);
+    }
+    return view;
+  }
+}
+
 export const counts: MessageCountSpec<PbftMessage> = {
   kinds: [
     { id: 'PRE-PREPARE', title: 'PRE-PREPARE' },
@@ -311,4 +365,8 @@ export const counts: MessageCountSpec<PbftMessage> = {
   ],
   decisionCount: ({ commitIndex }) => commitIndex,
   createClassifier: () => new PbftClassifier(),
+  leaderChange: {
+    types: ['COMPLAINT', 'VIEW-CHANGE', 'NEW-VIEW', 'PREPARE', 'COMMIT', 'STATUS', 'REQUEST'],
+    createClassifier: () => new ViewChangeClassifier(),
+  },
 };

@@ -1,5 +1,6 @@
 /** A Raft replica and its messages as a screen shows them. */
 import type {
+  LeaderChangeClassifier,
   MessageCountSpec,
   MessageClassifier,
   MessageCounts,
@@ -159,6 +160,35 @@ function streamOf(streams: Map<ReplicaId, AppendStream>, id: ReplicaId): AppendS
   return stream;
 }
 
+/** A change takes an election, and the new leader's no-op, which commits what the old one has left (§8). */
+function createLeaderChangeClassifier(): LeaderChangeClassifier<RaftMessage> {
+  let noop = { term: 0, index: 0 };
+  const endsWithNoop = ({ term, prevLogIndex, entries }: AppendEntries): boolean => {
+    const place = entries.findIndex((entry) => entry.kind === 'noop' && entry.term === term);
+    if (place >= 0) noop = { term, index: prevLogIndex + place + 1 };
+    return term === noop.term && prevLogIndex + entries.length <= noop.index;
+  };
+  return {
+    eraSought({ message, kind, cause }) {
+      const isResponse =
+        message.type === 'RequestVoteResponse' || message.type === 'AppendEntriesResponse';
+      const request = isResponse ? cause?.message : message;
+      if (request?.type === 'RequestVote') return request.term;
+      if (request?.type === 'TimeoutNow') return request.term + 1;
+      if (request?.type !== 'AppendEntries' || kind === 'heartbeat') return null;
+      return endsWithNoop(request) ? request.term : null;
+    },
+    eraServed({ message, cause }) {
+      if (message.type === 'AppendEntries') return message.term;
+      const request = message.type === 'AppendEntriesResponse' ? cause?.message : null;
+      // A replica also responds to a deposed leader, to tell it the newer term.
+      return request?.type === 'AppendEntries' && 'term' in message && request.term === message.term
+        ? request.term
+        : null;
+    },
+  };
+}
+
 /** The messages of one pipelined command, keyed by the kinds in `counts`. */
 function pipelinedMessageCounts(n: number) {
   const { AppendEntries: append = 0, AppendEntriesResponse: answer = 0 } = expectedMessageCounts(
@@ -202,4 +232,15 @@ export const counts: MessageCountSpec<RaftMessage> = {
   ],
   decisionCount: ({ commitIndex }) => commitIndex,
   createClassifier: () => new RaftMessageClassifier(),
+  leaderChange: {
+    types: [
+      'TimeoutNow',
+      'RequestVote',
+      'RequestVoteResponse',
+      'AppendEntries',
+      'AppendEntriesResponse',
+      'ForwardRequests',
+    ],
+    createClassifier: createLeaderChangeClassifier,
+  },
 };

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type {
   MessageCountSpec,
+  LeaderChangeClassifier,
   MessageClassifier,
   MessageCounts,
 } from '#protocols/shared/contract/display/counts.ts';
@@ -262,6 +263,24 @@ class TendermintClassifier implements MessageClassifier<TendermintMessage> {
   }
 }
 
+/**
+ * A change takes the votes for nil, and what a later round repeats. Its era is the height, so several failed rounds are
+ * one change. The new proposer of each height is no change.
+ */
+const roundChangeClassifier: LeaderChangeClassifier<TendermintMessage> = {
+  eraSought({ message, kind }) {
+    if (message.type === 'CHECKPOINT' || !('statement' in message)) return null;
+    const { height, round } = message.statement.body;
+    return kind === 'nil' || (kind === 'again' && round > 0) ? height : null;
+  },
+  eraServed({ message, kind }) {
+    if (message.type === 'CHECKPOINT' || !('statement' in message) || kind === 'help') return null;
+    const { height, round, digest } = message.statement.body;
+    if (digest === null) return null;
+    return round > 0 ? height : 0;
+  },
+};
+
 export const counts: MessageCountSpec<TendermintMessage> = {
   kinds: ['PROPOSAL', 'PREVOTE', 'PRECOMMIT'].map((id) => ({ id, title: id })),
   overheadKinds: [
@@ -280,4 +299,8 @@ export const counts: MessageCountSpec<TendermintMessage> = {
   ],
   decisionCount: ({ commitIndex }) => commitIndex,
   createClassifier: () => new TendermintClassifier(),
+  leaderChange: {
+    types: ['PROPOSAL', 'PREVOTE', 'PRECOMMIT', 'STATUS', 'REQUEST'],
+    createClassifier: () => roundChangeClassifier,
+  },
 };

@@ -1,7 +1,10 @@
 /** A VR replica and its messages as a screen shows them, and how many messages VR sends. */
 import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
-import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
+import type {
+  LeaderChangeClassifier,
+  MessageCountSpec,
+} from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
@@ -112,6 +115,16 @@ function messageKindOf(message: VrMessage, cause: VrMessage['type'] | undefined)
   return 'view' in message || 'nonce' in message ? 'transfer' : 'client';
 }
 
+/** StartView carries the operations that the old primary has left, so only their PrepareOk is sent again. */
+const leaderChangeClassifier: LeaderChangeClassifier<VrMessage> = {
+  eraSought: ({ message, kind }) =>
+    kind === 'viewChange' && 'view' in message ? message.view : null,
+  eraServed: ({ message }) =>
+    ['StartView', 'Prepare', 'PrepareOk', 'Commit'].includes(message.type) && 'view' in message
+      ? message.view
+      : null,
+};
+
 const pipelinedMessageCounts = (n: number) => ({ prepare: n - 1, answer: n - 1 });
 
 export const counts: MessageCountSpec<VrMessage> = {
@@ -143,5 +156,9 @@ export const counts: MessageCountSpec<VrMessage> = {
       },
       classify: (_, message) => messageKindOf(message, cause),
     };
+  },
+  leaderChange: {
+    types: ['StartViewChange', 'DoViewChange', 'StartView', 'PrepareOk', 'ForwardRequests'],
+    createClassifier: () => leaderChangeClassifier,
   },
 };

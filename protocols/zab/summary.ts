@@ -1,7 +1,11 @@
 /** A Zab replica and its messages as a screen shows them, and how its messages are counted. */
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
+import {
+  unknownEra,
+  type LeaderChangeClassifier,
+  type MessageCountSpec,
+} from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ProxyMessage } from '#protocols/shared/log/messages.ts';
@@ -55,6 +59,34 @@ function classifyMessage(message: ZabMessage): string {
   return 'epoch' in message || type === 'FollowerInfo' ? 'recovery' : 'client';
 }
 
+/**
+ * A change takes an election, discovery and synchronisation. A follower that returns to the leader of an epoch that it
+ * has accepted already sends the same messages, but no leader changes.
+ */
+function createLeaderChangeClassifier(): LeaderChangeClassifier<ZabMessage> {
+  /** The epoch in the last FollowerInfo that this replica sent (under `null`), or received from each follower. */
+  const acceptedEpochs = new Map<ReplicaId | null, number>();
+  const isReturning = (follower: ReplicaId | null, epoch: number): boolean =>
+    epoch <= (acceptedEpochs.get(follower) ?? -1);
+  return {
+    eraSought({ message, kind, cause }) {
+      if (cause?.message.type === 'FollowerInfo')
+        acceptedEpochs.set(cause.from, cause.message.acceptedEpoch);
+      if (message.type === 'FollowerInfo') acceptedEpochs.set(null, message.acceptedEpoch);
+      if (kind !== 'election' && kind !== 'recovery') return null;
+      if (!('epoch' in message)) return unknownEra;
+      const isByLeader = ['NewEpoch', 'NewLeader', 'UpToDate'].includes(message.type);
+      const follower = isByLeader && cause ? cause.from : null;
+      return isReturning(follower, message.epoch) ? null : message.epoch;
+    },
+    eraServed({ message }) {
+      if (message.type === 'AckNewLeader' && isReturning(null, message.epoch)) return 0;
+      const isAtWork = ['UpToDate', 'Propose', 'Ack', 'Ping'].includes(message.type);
+      return isAtWork && 'epoch' in message ? message.epoch : null;
+    },
+  };
+}
+
 export const counts: MessageCountSpec<ZabMessage> = {
   kinds: [
     { id: 'Propose', title: 'proposals' },
@@ -79,4 +111,17 @@ export const counts: MessageCountSpec<ZabMessage> = {
     beginStep: () => undefined,
     classify: (_, message) => classifyMessage(message),
   }),
+  leaderChange: {
+    types: [
+      ...electionMessageTypes,
+      'FollowerInfo',
+      'NewEpoch',
+      'AckEpoch',
+      'NewLeader',
+      'AckNewLeader',
+      'UpToDate',
+      'ForwardRequests',
+    ],
+    createClassifier: createLeaderChangeClassifier,
+  },
 };

@@ -97,3 +97,15 @@ export function switchesProblem(
   }
   return null;
 }
+
+/** The protocol's title, with the switches that new rooms have and `enabled` lacks: `PBFT without “Complaints”`. */
+export function titleWithSwitches(
+  { title, switches }: { readonly title: string; readonly switches: readonly Switch[] },
+  enabled: readonly string[],
+): string {
+  const lacking = switches.filter(
+    ({ name, isOnInRooms }) => isOnInRooms && !enabled.includes(name),
+  );
+  const names = lacking.map((option) => `“${option.title}”`);
+  return names.length === 0 ? title : `${title} without ${names.join(' and ')}`;
+}

@@ -37,6 +37,8 @@ test('the inspector has the measured messages by kind, beside theory and other p
   );
   await expect(panel).toContainText(/One decision in other protocols, also with n = 3.* = \d+/s);
   await expect(apart(panel, 'elections')).toHaveText(/^[1-9]\d*$/);
+  const change = panel.getByRole('region', { name: 'Messages of a leader’s change' });
+  await expect(change).toContainText(/Raft, n = 3.*last change\s*\d+.*\d+ RequestVote/s);
 });
 
 test('a stale local read is shown as a violation, with a way to its moment', async ({ page }) => {

@@ -171,17 +171,24 @@ describe('scenarios', () => {
 test.each([3, 5, 7])(
   '%i replicas send 3(n − 1) messages for a command, and 6 for each follower of a new leader',
   (nodes) => {
-    const work = measureProtocol(harness, { fault: comparisonFaults[0], nodes, seed: 1 });
+    const work = measureProtocol(harness, {
+      fault: comparisonFaults[0],
+      nodes,
+      switches: [],
+      seed: 1,
+    });
     let next = work.next();
     while (!next.done) next = work.next();
-    const { alone, streamed, extra } = next.value;
+    const { alone, streamed, leaderChange } = next.value;
     const each = { Propose: nodes - 1, Ack: nodes - 1, Commit: nodes - 1 };
     expect(harness.protocol.messageCounts?.formulas[0]?.perDecision(nodes)).toEqual(each);
     expect([alone.byName, streamed.byName]).toEqual([each, each]);
     expect([alone.firstTicks, alone.allTicks]).toEqual([200, 300]);
-    const { Vote, ...others } = extra.byName;
+    const { Vote, ForwardRequests, ...others } = leaderChange.byName;
+    expect(ForwardRequests).toBeGreaterThan(0);
     expect(Vote).toBeGreaterThanOrEqual((nodes - 1) ** 2);
-    expect(Object.values(others)).toEqual(Array(6).fill(nodes - 2));
+    // The old leader follows too, after its restart.
+    expect(Object.values(others)).toEqual(Array(6).fill(nodes - 1));
   },
 );
 

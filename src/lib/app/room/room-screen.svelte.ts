@@ -387,7 +387,11 @@ export class RoomScreen {
     const events = cluster.eventLog.lines;
     const picture = cluster.history.keep({ ...present, header, events }, now, sent);
     const slowWrite = this.#slowWrite.update(picture, now);
-    const counts = this.#measurements.counts(seats, sent, now);
+    const reports = seats.map((seat) => {
+      const leaderChanges = cluster.presenter?.state.seats[seat.id]?.leaderChanges ?? [];
+      return { ...seat, leaderChanges };
+    });
+    const counts = this.#measurements.counts(reports, sent, now);
     return { picture, slowWrite, counts, forensics, hall, seatPlan, guests, mayOrder };
   }
 

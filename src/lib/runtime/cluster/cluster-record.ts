@@ -59,6 +59,13 @@ function withSummary(
   return { at, event: { ...event, batch: { ...event.batch, summary } } };
 }
 
+/** No saved run shows the counts of a leader's change, and every batch repeats them. */
+function withoutLeaderChanges(event: ClusterEvent): ClusterEvent {
+  if (event.type !== 'steps') return event;
+  const { leaderChanges, ...batch } = event.batch;
+  return leaderChanges ? { ...event, batch } : event;
+}
+
 export class ClusterRecord {
   readonly #session: ScreenSession;
   readonly #limits: RecordLimits;
@@ -111,7 +118,8 @@ export class ClusterRecord {
     this.#flush();
   }
 
-  add(event: ClusterEvent): void {
+  add(received: ClusterEvent): void {
+    const event = withoutLeaderChanges(received);
     const { clock, roomConfig } = this.#session;
     const isOn = roomConfig?.recorded ?? true;
     if (isOn && !this.#isOn) this.#restate();

@@ -13,6 +13,7 @@ import {
 } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
+import { reportedChangesMax, type LeaderChange } from '#runtime/host/leader-change-tally.ts';
 import { sumMessageTotals, type MessageTotals } from '#runtime/host/message-tally.ts';
 import {
   emptyFaultDeclaration,
@@ -76,6 +77,8 @@ export interface SeatState extends ObservedReplica {
   readonly silence: SilentPeriod | null;
   /** The number of messages of each kind that the replica has sent to others in this epoch, across restarts. */
   readonly sent: MessageTotals;
+  /** What the replica has sent for its last leader's changes, before and after its last restart. */
+  readonly leaderChanges: readonly LeaderChange[];
   /** The number of trace events that the observer has missed. */
   readonly gaps: number;
   readonly declaration: FaultDeclaration;
@@ -97,6 +100,7 @@ const unreported: Omit<SeatState, 'declaration' | 'tab'> = {
   reportedAt: 0,
   silence: null,
   sent: {},
+  leaderChanges: [],
   gaps: 0,
 };
 
@@ -109,6 +113,7 @@ export class SeatTracker {
   };
   /** The counts of messages that the replica sent before its last restart, as far as the observer knows. */
   #sentBefore: MessageTotals = {};
+  #changesBefore: readonly LeaderChange[] = [];
   /** When the last trace batch arrived. */
   #arrivedAt = 0;
   /** The last change of the replica's clock rate: when it was reported, and the previous rate. */
@@ -161,6 +166,7 @@ export class SeatTracker {
       reportedAt: batch.at,
       silence,
       sent: sumMessageTotals([this.#sentBefore, batch.sent]),
+      leaderChanges: [...this.#changesBefore, ...(batch.leaderChanges ?? [])],
       gaps,
     });
     return true;
@@ -205,6 +211,7 @@ export class SeatTracker {
   #begin(incarnation: number): void {
     this.#incarnation = incarnation;
     this.#sentBefore = this.state.sent;
+    this.#changesBefore = this.state.leaderChanges.slice(-reportedChangesMax);
     this.#lastNumber = 0;
     this.update({ isSummaryCurrent: false, timer: null, unstored: null });
   }

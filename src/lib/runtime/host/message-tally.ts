@@ -3,8 +3,14 @@ import {
   countedKindIds,
   type MessageCountSpec,
   type MessageClassifier,
+  type OutgoingMessage,
 } from '#protocols/shared/contract/display/counts.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import {
+  LeaderChangeTally,
+  type LeaderChange,
+  type LeaderChangeListener,
+} from './leader-change-tally.ts';
 import type { TraceEvent } from './trace.ts';
 
 /** Numbers of messages by the id of their kind, without zeros. */
@@ -15,29 +21,52 @@ export class MessageTally<M> {
   /** The kinds that may be counted. A liar's malformed message could yield another, and screens would reject the trace. */
   readonly #kinds: ReadonlySet<string>;
   readonly #totals: Record<string, number> = {};
+  readonly #changes: LeaderChangeTally<M> | null;
 
-  constructor(counts: MessageCountSpec<M> | undefined) {
+  constructor(
+    counts: MessageCountSpec<M> | undefined,
+    onLeaderChangeMessage?: LeaderChangeListener,
+  ) {
     this.#sorter = counts?.createClassifier() ?? null;
     this.#kinds = new Set(countedKindIds(counts));
+    this.#changes = counts?.leaderChange
+      ? new LeaderChangeTally(counts.leaderChange, counts.overheadKinds, onLeaderChangeMessage)
+      : null;
   }
 
   get totals(): MessageTotals {
     return this.#totals;
   }
 
-  add({ replica, cause, effects }: TraceEvent<M, unknown>): void {
+  /** The messages of the last leader's changes, oldest first. They are in `totals` too. */
+  get leaderChanges(): readonly LeaderChange[] {
+    return this.#changes?.changes ?? [];
+  }
+
+  /** Counts the messages of a step. Returns them with their kinds, once for each receiver. */
+  add({ replica, cause, effects }: TraceEvent<M, unknown>): readonly OutgoingMessage<M>[] {
     const sorter = this.#sorter;
-    if (!sorter) return;
-    sorter.beginStep(cause.type === 'receive' ? cause : null);
+    if (!sorter) return [];
+    const received = cause.type === 'receive' ? cause : null;
+    sorter.beginStep(received);
+    const sent: OutgoingMessage<M>[] = [];
     for (const effect of effects) {
       if (effect.type !== 'send') continue;
+      const { message } = effect;
       for (const to of effect.to) {
-        if (to === replica) continue;
-        const kind = kindOf(effect.message, to, sorter);
-        if (kind === null || !this.#kinds.has(kind)) continue;
-        this.#totals[kind] = (this.#totals[kind] ?? 0) + 1;
+        const kind = to === replica ? null : kindOf(message, to, sorter);
+        if (kind !== null && this.#kinds.has(kind))
+          this.#totals[kind] = (this.#totals[kind] ?? 0) + 1;
+        else if (to !== replica) continue;
+        sent.push({ message, kind, cause: received });
       }
     }
+    try {
+      this.#changes?.addStep(cause, sent);
+    } catch {
+      // The protocol's classifier may throw on a liar's malformed message (G6).
+    }
+    return sent;
   }
 }
 

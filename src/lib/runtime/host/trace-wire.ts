@@ -14,7 +14,7 @@ import {
   resultSchema,
   writerSchema,
 } from '#protocols/shared/contract/service/client.ts';
-import { countedKindIds } from '#protocols/shared/contract/display/counts.ts';
+import { countedKindIds, leaderChangeTypes } from '#protocols/shared/contract/display/counts.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
 import {
   replicaMapSchema,
@@ -34,6 +34,7 @@ import {
   executedDigestSchema,
   type ExecutedDigest,
 } from './executed-digests.ts';
+import { reportedChangesMax, type LeaderChange } from './leader-change-tally.ts';
 import type { LogicalMoment } from './logical-clock.ts';
 import { safeMessageSummary } from './message-summary.ts';
 import type { MessageTotals } from './message-tally.ts';
@@ -136,9 +137,15 @@ export const wireEffectSchema = <N>({ terms, events }: Outline<N>) =>
     v.strictObject({ type: v.literal('note'), note: events.schema }),
   ]);
 
+const totalsSchema = (names: string[]) =>
+  v.pipe(v.record(v.picklist(names), integerSchema), v.maxEntries(names.length));
+
 /** The form of {@link TraceBatch} with one protocol's notes and details. It marks all untrusted text in a trace. */
 export function traceBatchSchema<N>(protocol: Outline<N>): v.GenericSchema<unknown, TraceBatch<N>> {
-  const counted = countedKindIds(protocol.messageCounts);
+  const leaderChangeSchema = v.strictObject({
+    era: integerSchema,
+    sent: totalsSchema(leaderChangeTypes(protocol.messageCounts)),
+  });
   return v.strictObject({
     type: v.literal('steps'),
     cluster: clusterIdSchema,
@@ -147,7 +154,10 @@ export function traceBatchSchema<N>(protocol: Outline<N>): v.GenericSchema<unkno
     lamport: integerSchema,
     heard: replicaMapSchema(v.strictTuple([integerSchema, integerSchema])),
     summary: summarySchema(protocol.detail),
-    sent: v.pipe(v.record(v.picklist(counted), integerSchema), v.maxEntries(counted.length)),
+    sent: totalsSchema(countedKindIds(protocol.messageCounts)),
+    leaderChanges: v.exactOptional(
+      v.pipe(v.array(leaderChangeSchema), v.maxLength(reportedChangesMax)),
+    ),
     digests: v.exactOptional(
       v.pipe(v.array(executedDigestSchema), v.maxLength(digestsPerReportMax)),
     ),
@@ -181,6 +191,8 @@ export interface TraceBatch<N> {
   readonly summary: ReplicaSummary;
   /** How many messages of each kind the replica has sent since it started. */
   readonly sent: MessageTotals;
+  /** What the replica has sent for its last leader's changes, oldest first. Absent before the first. */
+  readonly leaderChanges?: readonly LeaderChange[];
   /** Digests of what the replica has executed, for comparison with other replicas. */
   readonly digests?: readonly ExecutedDigest[];
   readonly events: readonly WireTraceEvent<N>[];

@@ -82,7 +82,7 @@ export const claims: Readonly<Record<string, Claim>> = {
     expect(view).toBe('events');
     expect(text).toMatch(new RegExp(`(${name}|all in turn)$`));
   },
-  'Messages to recover': messagesAreInSight,
+  'Messages for a leader’s change': messagesAreInSight,
   'Messages for a command in a stream': messagesAreInSight,
   'Messages for a single command': messagesAreInSight,
   'Delays for that command'({ amount }, { view, script, playback, commits }) {

@@ -15,6 +15,7 @@ import {
   comparisonAddress,
   comparisonColumnOf,
   comparableProtocols,
+  contenders,
   parseComparisonPath,
   comparisonRowTitles,
 } from '#features/reference/explore/comparison/side-by-side.ts';
@@ -26,10 +27,12 @@ import { nonEmpty, present } from '../../../setup/present.ts';
 import { claims, openLink, parseLink } from './cell-claims.ts';
 import { isFullSize, bySuiteSize } from '../../../setup/suite-size.ts';
 
-async function measureAnew(name: ProtocolName, path: string, bug: string | null) {
-  const harness = await protocolNamed(name).harness();
+async function measureAnew(name: string, path: string, bug: string | null) {
+  const comparison = parseComparisonPath(`${path}/${name}`);
+  const { protocol, switches } = present(comparison.protocols.find(({ id }) => id === name));
+  const harness = await protocolNamed(protocol).harness();
   const { create } = variantNamed(harness, bug) ?? harness;
-  const work = measureProtocol({ ...harness, create }, { ...parseComparisonPath(path), seed: 1 });
+  const work = measureProtocol({ ...harness, create }, { ...comparison, switches, seed: 1 });
   for (let next = work.next(); ; next = work.next()) if (next.done) return next.value;
 }
 
@@ -37,7 +40,7 @@ const runs = new Map<string, Promise<ProtocolMeasurements>>();
 
 /** Several tests read the same run, which is measured only once. */
 function measured(
-  name: ProtocolName,
+  name: string,
   path: string,
   bug: string | null = null,
 ): Promise<ProtocolMeasurements> {
@@ -49,6 +52,8 @@ function measured(
 
 const cellOf = (run: ProtocolMeasurements, title: string) =>
   comparisonColumnOf([run])[comparisonRowTitles.findIndex((row) => row.title === title)];
+
+const changeRow = 'Messages for a leader’s change';
 
 const allHeld = { invariants: true, linearizable: true, judged: true, answered: true, equal: true };
 
@@ -95,7 +100,7 @@ if (isFullSize) {
     const badger = await measured('honeybadger', 'slow-leader/4');
     expect([pbft.held, badger.held]).toEqual([allHeld, allHeld]);
     expect(pbft.stop.ticks).toBeGreaterThan(9_000);
-    expect(pbft.extra.byName['NEW-VIEW']).toBeGreaterThanOrEqual(2 * 3);
+    expect(pbft.leaderChange.byName['NEW-VIEW']).toBeGreaterThanOrEqual(2 * 3);
     expect(pbft.meanwhile.commands).toBeLessThan(10);
     expect(badger.meanwhile.commands).toBeGreaterThan(50);
   });
@@ -198,13 +203,13 @@ test('an address gives its comparison, and a broken one gives the defaults', () 
   const chosen = {
     fault: comparisonFaults[3] ?? comparisonFaults[0],
     nodes: 7,
-    protocols: ['raft', 'pbft'],
+    protocols: contenders.filter(({ id }) => ['raft', 'pbft-no-complaints'].includes(id)),
   } as const;
   expect(parseComparisonPath(comparisonAddress(chosen).replace('#/compare/', ''))).toEqual(chosen);
   expect(parseComparisonPath('x/99/y')).toEqual({
     fault: comparisonFaults[0],
     nodes: 5,
-    protocols: defaultComparison,
+    protocols: defaultComparison.map((id) => expect.objectContaining({ id })),
   });
   expect(parseComparisonPath('no-fault/3/raft,pbft').nodes).toBe(4);
 });
@@ -218,7 +223,7 @@ test.each([
     const run = await measured(name, 'leader-crashes/4');
     expect(cellOf(run, 'Messages for a single command')?.text).toBe(messages);
     expect(cellOf(run, 'Delays for that command')?.text).toBe(delays);
-    expect(cellOf(run, 'Messages to recover')?.amount).toBeGreaterThan(0);
+    expect(cellOf(run, changeRow)?.amount).toBeGreaterThan(0);
     expect(run.stops.length > 1).toBe(isRepeated);
   },
 );
@@ -232,8 +237,41 @@ test.each([
   expect(cellOf(await measured(name, 'leader-crashes/4'), 'Leader')?.text).toBe(text);
 });
 
+test('HotStuff as rooms run it changes its leader with fewer timeouts than with Diem’s pacemaker', async () => {
+  const [linear, diem] = await Promise.all([
+    measured('hotstuff', 'leader-crashes/4'),
+    measured('hotstuff-no-linear-view-change', 'leader-crashes/4'),
+  ]);
+  expect([linear.script.world.switches, diem.script.world.switches]).toEqual([
+    ['linear-view-change'],
+    [],
+  ]);
+  // Two views fail, and each of the three replicas that are up sends its timeout to the three others.
+  expect(cellOf(diem, changeRow)).toMatchObject({
+    parts: expect.arrayContaining(['18 TIMEOUT']),
+    note: expect.stringMatching(/^The first of \d changes$/),
+  });
+  expect(linear.leaderChange.byName['TIMEOUT']).toBeLessThanOrEqual(2 * 3);
+});
+
+/** The tests' own protocol `small` does not sort its messages. */
+const withLeader = comparableProtocols.filter(
+  (name) => name !== 'small' && protocolNamed(name).terms.roleLegend.leader,
+);
+
+test.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: withLeader }))(
+  '%s counts a change when its leader crashes, and none without a fault',
+  async (name) => {
+    expect(cellOf(await measured(name, 'leader-crashes/4'), changeRow)?.amount).toBeGreaterThan(0);
+    expect(cellOf(await measured(name, 'no-fault/4'), changeRow)?.text).toBe('no change');
+  },
+);
+
 test('HoneyBadger does not stop when a replica crashes, although its slots take longer', async () => {
   expect((await measured('honeybadger', 'leader-crashes/4')).stops).toEqual([]);
+  expect(cellOf(await measured('honeybadger', 'leader-crashes/4'), changeRow)?.text).toBe(
+    'no leader',
+  );
 });
 
 test('without a log, one decision is measured: the generals take round 1 and a timed round 2', async () => {

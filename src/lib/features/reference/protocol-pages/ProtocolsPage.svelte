@@ -44,7 +44,7 @@
         >
           <strong class="row spread"><Text value={title} /><Icon name="right" size={18} /></strong>
           <span class="soft" translate="no">
-            {choice.protocols.map((name) => protocolNamed(name).title).join(', ')}
+            {choice.protocols.map((one) => one.title).join(', ')}
           </span>
         </a>
       </li>

@@ -190,6 +190,7 @@ export class TracePublisher<M, S, N> {
   ): Uint8Array {
     this.#voters = summary.configuration.voters.length;
     if (summary.role === 'leader') this.#arcShownAt = Infinity;
+    const { totals, leaderChanges } = this.#tally;
     const head = JSON.stringify({
       type: 'steps',
       cluster: this.#cluster,
@@ -198,7 +199,8 @@ export class TracePublisher<M, S, N> {
       lamport,
       heard: Object.fromEntries(heard),
       summary,
-      sent: this.#tally.totals,
+      sent: totals,
+      ...(leaderChanges.length > 0 && { leaderChanges }),
       ...(digests.length > 0 && { digests }),
     });
     let room = batchCharactersMax - head.length;

@@ -2,6 +2,7 @@
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import LeaderChangeCounts from './LeaderChangeCounts.svelte';
   import {
     type MessageCountsView,
     describeTheoryComparison,
@@ -24,6 +25,7 @@
     counts.decisions === 0 ? '–' : formatMessageRate(sent / counts.decisions);
 </script>
 
+{#if counts.leaderChanges}<LeaderChangeCounts {...counts.leaderChanges} />{/if}
 <section class="stack loose" aria-labelledby="counts-title">
   <h3 id="counts-title"><Text value="Messages per {labels.entry}" /></h3>
   <p class="lead number"><Text value={describeMeasuredCounts(counts, labels)} /></p>
@@ -72,7 +74,7 @@
     </dl>
   {/if}
   {#if counts.apart.length > 0}<h4 class="small soft">
-      Not counted above, since the epoch began
+      Not in the table, since the epoch began
     </h4>{/if}
   <dl class="number">
     {#each counts.apart as { title, count: sent } (title)}

@@ -13,6 +13,22 @@ export interface MessageKindCount {
   readonly count: number;
 }
 
+/** The last leader's change of an epoch, beside the cost of a decision in that epoch. */
+export interface LeaderChangeCost {
+  /** The protocol and the size of the cluster: `PBFT, n = 7`. */
+  readonly title: string;
+  /** The term or view in which the new leader began: `view 3`. */
+  readonly era: string;
+  readonly all: number;
+  /** The count for each type of message that was sent. */
+  readonly kinds: readonly MessageKindCount[];
+  /** The number of seats whose counts are left out as implausible. */
+  readonly doubtedSeats: number;
+  /** The measured messages for one entry, slot or block; `null` before the first. */
+  readonly decision: MessageKindCount | null;
+  readonly caveat: string | null;
+}
+
 /** The recently measured number of messages per decision, and the number that theory predicts. */
 export interface MessageCountsView {
   /** The number of replicas in the cluster. */
@@ -41,6 +57,13 @@ export interface MessageCountsView {
   }[];
   /** Messages since the epoch began that belong to no entry. */
   readonly apart: readonly MessageKindCount[];
+  /** `null` if the protocol has no leader to change. */
+  readonly leaderChanges: {
+    /** The last change of this epoch; `null` before the first. */
+    readonly last: LeaderChangeCost | null;
+    /** The last changes that this screen saw in earlier epochs with another protocol or size, newest first. */
+    readonly earlier: readonly LeaderChangeCost[];
+  } | null;
 }
 
 /** The minimum number of decisions in a measurement, unless the cluster has made fewer. */
@@ -96,7 +119,7 @@ export class MessageMeter {
   }
 
   /** The measured and the predicted counts for a cluster of `n` replicas. */
-  view(n: number): Omit<MessageCountsView, 'elsewhere'> {
+  view(n: number): Omit<MessageCountsView, 'elsewhere' | 'leaderChanges'> {
     const { decided, totals } = this.#now;
     const since = this.#since();
     const decisions = decided - since.decided;

@@ -3,8 +3,12 @@ import type { ServedReadMode } from '#protocols/shared/contract/service/client.t
 import { isClientId, ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { witnessRows, formatViolation } from '#protocols/shared/checking/linearizability/text.ts';
 import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
-import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
+import {
+  leaderChangeTypes,
+  type MessageCountSpec,
+} from '#protocols/shared/contract/display/counts.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
+import { titleWithSwitches } from '#protocols/shared/contract/switches.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import {
   defaultProtocol,
@@ -19,7 +23,8 @@ import type {
 } from '#runtime/room/epoch/linearizability-check.ts';
 import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
-import { MessageMeter, type MessageCountsView } from './message-meter.ts';
+import { MessageMeter, type LeaderChangeCost, type MessageCountsView } from './message-meter.ts';
+import { lastLeaderChange, type LeaderChangeReport } from '#runtime/cluster/leader-changes.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { MessageTotals } from '#runtime/host/message-tally.ts';
 
@@ -67,15 +72,32 @@ export interface LinearizabilityCheckOptions {
   readonly name: (id: MemberId) => string;
 }
 
+/** How many earlier epochs the picture of leader's changes shows. */
+const earlierEpochsMax = 3;
+
 export class RoomMeasurements {
   linearizability: LinearizabilityView = { state: 'idle' };
   #protocol: RoomProtocolName = defaultProtocol;
   #decided: MessageCountSpec<unknown>['decisionCount'] = () => 0;
   #meter: MessageMeter | null = null;
+  #switches: readonly string[] = [];
+  #lastChange: LeaderChangeCost | null = null;
+  #earlierChanges: readonly LeaderChangeCost[] = [];
   #checkNumber = 0;
 
   /** Starts again for a new epoch. */
-  begin({ protocol, timing }: Pick<EpochConfig, 'protocol' | 'timing'>): void {
+  begin({
+    protocol,
+    timing,
+    switches,
+  }: Pick<EpochConfig, 'protocol' | 'timing' | 'switches'>): void {
+    const last = this.#lastChange;
+    if (last) {
+      const others = this.#earlierChanges.filter(({ title }) => title !== last.title);
+      this.#earlierChanges = [last, ...others].slice(0, earlierEpochsMax);
+    }
+    this.#lastChange = null;
+    this.#switches = switches;
     const { messageCounts } = protocolNamed(protocol);
     this.#protocol = protocol;
     this.#decided = messageCounts?.decisionCount ?? (() => 0);
@@ -86,7 +108,7 @@ export class RoomMeasurements {
 
   /** Takes a sample, and returns the message counts; `null` if the protocol defines none. */
   counts(
-    seats: readonly Pick<SeatView, 'summary' | 'confirmationsNeeded'>[],
+    seats: readonly (Pick<SeatView, 'summary'> & LeaderChangeReport)[],
     sent: MessageTotals,
     now: number,
   ): MessageCountsView | null {
@@ -96,7 +118,37 @@ export class RoomMeasurements {
       summary ? this.#decided(summary) : undefined,
     );
     this.#meter.addSample(now, decided ?? 0, sent);
-    return { ...this.#meter.view(n), elsewhere: elsewhere(this.#protocol, n) };
+    const measured = this.#meter.view(n);
+    const last = (this.#lastChange = this.#costOfLastChange(seats, measured));
+    const earlier = this.#earlierChanges.filter(({ title }) => title !== last?.title);
+    const hasLeader = protocolNamed(this.#protocol).messageCounts?.leaderChange !== undefined;
+    return {
+      ...measured,
+      elsewhere: elsewhere(this.#protocol, n),
+      leaderChanges: hasLeader ? { last, earlier } : null,
+    };
+  }
+
+  #costOfLastChange(
+    seats: readonly LeaderChangeReport[],
+    { all, decisions }: Pick<MessageCountsView, 'all' | 'decisions'>,
+  ): LeaderChangeCost | null {
+    const change = lastLeaderChange(seats);
+    if (!change) return null;
+    const protocol = protocolNamed(this.#protocol);
+    const { terms, messageCounts } = protocol;
+    const kinds = leaderChangeTypes(messageCounts)
+      .map((title) => ({ title, count: change.sent[title] ?? 0 }))
+      .filter(({ count }) => count > 0);
+    return {
+      title: `${titleWithSwitches(protocol, this.#switches)}, n = ${seats.length}`,
+      era: `${terms.era} ${change.era}`,
+      all: kinds.reduce((sum, { count }) => sum + count, 0),
+      kinds,
+      doubtedSeats: change.doubtedSeats,
+      decision: decisions > 0 ? { title: `one ${terms.entry}`, count: all / decisions } : null,
+      caveat: messageCounts?.leaderChange?.caveat ?? null,
+    };
   }
 
   /**

@@ -21,10 +21,17 @@ export function messageCountsAt(
 ): MessageCountsView | null {
   const { genesis, simulation } = timeline;
   const measured = new RoomMeasurements();
-  measured.begin({ protocol: genesis.protocol, timing: simulation.timing });
+  measured.begin({
+    protocol: genesis.protocol,
+    timing: simulation.timing,
+    switches: genesis.switches,
+  });
   const { members } = frame.cluster.membership;
   const sample = ({ cluster, replicas, at }: TimelineFrame) => {
-    const seats = members.map((id) => ({ ...seatIn(cluster, id), ...trustedClaimSource }));
+    const seats = members.map((id) => {
+      const leaderChanges = replicas.find((replica) => replica.id === id)?.leaderChanges ?? [];
+      return { ...seatIn(cluster, id), ...trustedClaimSource, leaderChanges };
+    });
     return measured.counts(seats, sumMessageTotals(replicas.map(({ sent }) => sent)), at);
   };
   sample(timeline.frameAt(0));

@@ -5,10 +5,12 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { convictionIdOf } from '#protocols/shared/kit/evidence/evidence.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
 import { replicaSettingsOf, type ReplicaSettings } from '#runtime/controls/actions.ts';
 import { isLinkFaulty, noLinkFault, type LinkFault } from '#runtime/controls/link-fault.ts';
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
+import type { LeaderChange } from '#runtime/host/leader-change-tally.ts';
 import { sumMessageTotals, MessageTally, type MessageTotals } from '#runtime/host/message-tally.ts';
 import type { RunningTimer } from '#runtime/host/timers.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
@@ -51,6 +53,7 @@ export interface ReplicaFrame extends ReplicaSettings {
   readonly firstLies: readonly NumberedLie[];
   /** Counts the messages that the replica has sent, over all its incarnations. */
   readonly sent: MessageTotals;
+  readonly leaderChanges: readonly LeaderChange[];
 }
 
 export interface TimelineFrame {
@@ -201,6 +204,7 @@ export class ReplicaFrameBuilder {
     const entries = shown?.entries.map(([key, value]) => ({ key, value })) ?? [];
     const lying = same?.lying ?? liars.of(id);
     if (!same) this.#firstLies.update(lying);
+    const changes = this.#tallies.flatMap(({ leaderChanges }) => leaderChanges);
     return {
       id,
       at: queue.now,
@@ -216,6 +220,11 @@ export class ReplicaFrameBuilder {
       lies: this.#lies,
       firstLies: this.#firstLies.reports,
       sent: sumMessageTotals(this.#tallies.map(({ totals }) => totals)),
+      // A copy, because late messages add to a change. Frames share it while it stays the same.
+      leaderChanges:
+        before && isSame(before.leaderChanges, changes)
+          ? before.leaderChanges
+          : structuredClone(changes),
     };
   }
 

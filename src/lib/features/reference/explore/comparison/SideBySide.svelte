@@ -1,18 +1,20 @@
 <script lang="ts">
   import { joinNames } from '#protocols/shared/contract/display/words.ts';
-  import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
+  import { isSame } from '#protocols/shared/kit/same.ts';
+  import { protocolNamed } from '#protocols/registry.ts';
   import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
   import { measureProtocol, type ProtocolMeasurements } from './measure-protocol.ts';
   import { comparisonFaults } from './faults.ts';
   import {
     comparisonColumnOf,
-    comparableProtocols,
+    contenders,
     comparisonPresets,
     comparisonRowTitles,
     comparisonSeeds,
     comparableClusterSizes,
     type ComparisonCell,
     type ComparisonConfig,
+    type Contender,
   } from './side-by-side.ts';
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
@@ -28,9 +30,11 @@
   }
   const { comparison, onChange }: Props = $props();
   const { fault, nodes, protocols } = $derived(comparison);
-  const titles = $derived(protocols.map((name) => protocolNamed(name).title));
-  const leaderless = $derived(
-    protocols.map(protocolNamed).filter(({ terms }) => !terms.roleLegend.leader),
+  const titles = $derived(protocols.map(({ title }) => title));
+  const outlines = $derived(protocols.map(({ protocol }) => protocolNamed(protocol)));
+  const leaderless = $derived(outlines.filter(({ terms }) => !terms.roleLegend.leader));
+  const caveats = $derived(
+    new Set(outlines.flatMap(({ messageCounts }) => messageCounts?.leaderChange?.caveat ?? [])),
   );
   const sizes = $derived(comparableClusterSizes(protocols));
   const change = (part: Partial<ComparisonConfig>) => onChange({ ...comparison, ...part });
@@ -47,11 +51,11 @@
   /** Measures each protocol in turn. It stops early if the user chooses another comparison meanwhile. */
   async function play(played: ComparisonConfig) {
     const pause = createEventLoopYielder();
-    for (const name of played.protocols) {
-      const harness = await protocolNamed(name).harness();
+    for (const { protocol, switches } of played.protocols) {
+      const harness = await protocolNamed(protocol).harness();
       const runs: ProtocolMeasurements[] = [];
       for (const seed of comparisonSeeds) {
-        const work = measureProtocol(harness, { ...played, seed });
+        const work = measureProtocol(harness, { ...played, switches, seed });
         let next = work.next();
         for (; !next.done && played === comparison; next = work.next()) await pause();
         if (!next.done || played !== comparison) return;
@@ -61,9 +65,11 @@
     }
   }
 
-  function turn(name: ProtocolName) {
-    const isOn = protocols.includes(name);
-    change({ protocols: isOn ? protocols.filter((one) => one !== name) : [...protocols, name] });
+  function turn(chosen: Contender) {
+    const isOn = protocols.includes(chosen);
+    change({
+      protocols: isOn ? protocols.filter((one) => one !== chosen) : [...protocols, chosen],
+    });
   }
 </script>
 
@@ -72,7 +78,7 @@
     <SegmentedControl
       label="Usual protocols"
       options={comparisonPresets.map(({ title }) => title)}
-      chosen={comparisonPresets.findIndex((one) => `${one.protocols}` === `${protocols}`)}
+      chosen={comparisonPresets.findIndex((one) => isSame(one.protocols, protocols))}
       onChoose={(i) => change(comparisonPresets[i] ?? {})}
     />
     <SegmentedControl
@@ -90,12 +96,12 @@
   </div>
   <Disclosure look="boxed" title="Protocols" summary="{joinNames(titles)}.">
     <div class="chips" role="group" aria-label="Protocols">
-      {#each comparableProtocols as name (name)}
-        {@const checked = protocols.includes(name)}
+      {#each contenders as one (one.id)}
+        {@const checked = protocols.includes(one)}
         {@const disabled = checked && protocols.length === 1}
         <label>
-          <input type="checkbox" {checked} {disabled} onchange={() => turn(name)} />
-          <Text value={protocolNamed(name).title} />
+          <input type="checkbox" {checked} {disabled} onchange={() => turn(one)} />
+          <Text value={one.title} />
         </label>
       {/each}
     </div>
@@ -114,12 +120,14 @@
     {/each}
   </p>
   <SideBySideTable {titles} rows={comparisonRowTitles} {columns} />
+  {#each caveats as caveat (caveat)}<p class="small"><Text value={caveat} /></p>{/each}
   <p class="small soft" role="status">
     {#if hasFailed}<Text value="The protocols could not be loaded." />
     {:else if columns.length < titles.length}<Text value="Simulating {titles[columns.length]}…" />
     {:else}<Text
-        value="All figures were measured just now. They describe Synod’s implementations. A replica
-        waits 1.5 s for its leader, or up to 3 s if its protocol draws that time at random."
+        value="All figures were measured just now. They describe Synod’s implementations, with the
+        switches of a new room. A replica waits 1.5 s for its leader: less with a linear view change,
+        and up to 3 s if its protocol draws that time at random."
       />{/if}
   </p>
   <Disclosure look="boxed" title="Protocols without clients" summary="single decisions.">

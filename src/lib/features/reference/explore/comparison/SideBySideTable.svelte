@@ -46,6 +46,7 @@
                 {#each cell.parts ?? [] as part (part)}<p class="small soft">
                     <Text value={part} />
                   </p>{/each}
+                {#if cell.note}<p class="small"><Text value={cell.note} /></p>{/if}
               </div>
             {:else}<span class="soft">…</span>{/if}
           </td>

@@ -12,9 +12,10 @@ import {
   type ScriptStep,
 } from '#protocols/shared/checking/schedule.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
-import type { MessageClassifier } from '#protocols/shared/contract/display/counts.ts';
+import { titleWithSwitches } from '#protocols/shared/contract/switches.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { sumMessageTotals, type MessageTotals } from '#runtime/host/message-tally.ts';
+import type { LeaderChange } from '#runtime/host/leader-change-tally.ts';
+import { MessageTally, sumMessageTotals, type MessageTotals } from '#runtime/host/message-tally.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { checkClientAnswers } from '#runtime/simulator/checks/history.ts';
 import { endDigestsAt } from '#runtime/simulator/scripts/end-digest.ts';
@@ -43,6 +44,7 @@ const stopTicks = 1_500;
 export interface ComparisonPlan {
   readonly fault: ComparisonFault;
   readonly nodes: number;
+  readonly switches: readonly string[];
   /** The seed for the random timeouts. */
   readonly seed: number;
 }
@@ -93,8 +95,8 @@ interface Measurements {
   readonly meanwhile: { readonly at: Ticks; readonly commands: number };
   /** All gaps between new commands that exceed `stopTicks`. With rotating leaders, one crashed replica causes many. */
   readonly stops: readonly Measurements['stop'][];
-  /** The recovery messages: those from the fault to the end of the longest stall, except kinds used before the fault. */
-  readonly extra: MessageCountsByName;
+  /** The messages of the first leader's change after the fault, and the number of all such changes. */
+  readonly leaderChange: MessageCountsByName & { readonly changes: number };
   /** The leader when the fault began, and when the longest commit gap ended. */
   readonly leaders: readonly [LeaderSample, LeaderSample];
   /** Whether leadership rotates: every machine was the leader at some time before the fault. */
@@ -120,7 +122,7 @@ function momentsOf({ heldMoment, stop, stops, meanwhile, leaders, ...run }: Meas
     stops: endOf(stops.at(-1) ?? stop),
     meanwhile: { at: meanwhile.at - 1, view: 'log' },
     leaders: { at: leaders[1].at - 1, view: 'events' },
-    extra: { at: run.extra.at, view: 'steps' },
+    leaderChange: { at: run.leaderChange.at, view: 'steps' },
     streamed: { at: run.streamed.at, view: 'steps' },
     alone: { at: run.alone.at, view: 'steps' },
     delays: { at: askedAt + delayTicks, view: 'steps' },
@@ -151,11 +153,9 @@ export function* measureProtocol(
 
 function* measure(harness: AnyHarness, plan: ComparisonPlan): Generator<void, Measurements> {
   const run = new ComparisonRun(harness, plan);
-  const { simulation, sent, executed } = run;
+  const { simulation, sentForDecisions, executed } = run;
   const { clients, machines, queue } = simulation;
   const isAnswered = () => clients.unanswered() === 0;
-  const count = messageCounter(sent);
-  const decides = ({ isForDecision }: SentMessage) => isForDecision;
 
   if (plan.fault.hasBuyers) run.ask(0, { op: 'put', key: 'car', value: 'for sale' });
   else run.write(0);
@@ -167,15 +167,19 @@ function* measure(harness: AnyHarness, plan: ComparisonPlan): Generator<void, Me
   const times = executed.filter(({ at }) => at >= askedAt).map(({ at }) => at - askedAt);
   const firstTicks = times[0] ?? Infinity;
   const allTicks = times[plan.nodes - 1] ?? Infinity;
-  const alone = { ...count(askedAt, queue.now, decides), askedAt, firstTicks, allTicks };
+  const alone = {
+    ...countMessages(sentForDecisions, askedAt, queue.now),
+    askedAt,
+    firstTicks,
+    allTicks,
+  };
 
   const streamAt = queue.now;
   yield* run.stream(run.fromLeader()[0] as number, 30 * roundTicks, roundTicks);
   // Average over 24 commands, which gives whole batches for protocols that decide 2, 3 or 4 commands at once.
   const lastArrival = queue.now - roundTicks + messageDelayTicks;
-  const streamed = count(lastArrival - 24 * roundTicks, lastArrival, decides, 24);
+  const streamed = countMessages(sentForDecisions, lastArrival - 24 * roundTicks, lastArrival, 24);
   yield* run.stream(run.fromLeader().at(-1) as number, quietTicks);
-  const usual = new Set(sent.filter(({ at }) => at >= streamAt).map(({ kind }) => kind));
 
   const led = run.leaders.filter(({ at, machine }) => at >= streamAt && machine >= 0);
   const takesTurns = new Set(led.map(({ machine }) => machine)).size === plan.nodes;
@@ -203,7 +207,7 @@ function* measure(harness: AnyHarness, plan: ComparisonPlan): Generator<void, Me
     stops,
     takesTurns,
     meanwhile: { at: faultEnd, commands },
-    extra: count(faultAt, end, ({ kind }) => !usual.has(kind)),
+    leaderChange: firstChangeFrom(faultAt, run.sentForChanges),
     leaders: [leaderAt(faultAt), leaderAt(end)],
     buyers: buyersIn(simulation),
     ...verdictOf(run, { answered: isAnswered(), equal: isEqual() }),
@@ -234,19 +238,29 @@ function verdictOf(
   return shown(judged && !end.equal ? 'log' : 'answers');
 }
 
-/** Returns a function that counts the messages from `from` up to `to` by name, and divides the sums by `per`. */
-function messageCounter(sent: readonly SentMessage[]) {
-  return (
-    from: Ticks,
-    to: Ticks,
-    isCounted: (one: SentMessage) => boolean,
-    per = 1,
-  ): MessageCountsByName => {
-    const all = sent.filter((one) => one.at >= from && one.at < to && isCounted(one));
-    const sums = Object.entries(sumMessageTotals(all.map(({ name }) => ({ [name]: 1 }))));
-    const byName = Object.fromEntries(sums.map(([name, sum]) => [name, sum / per]));
-    return { at: (all.at(-1)?.at ?? from) + messageDelayTicks, byName };
-  };
+/** Counts the messages from `from` up to `to` by name, and divides the sums by `per`. */
+function countMessages(
+  sent: readonly NamedMessage[],
+  from: Ticks,
+  to: Ticks,
+  per = 1,
+): MessageCountsByName {
+  const all = sent.filter(({ at }) => at >= from && at < to);
+  const sums = Object.entries(sumMessageTotals(all.map(({ name }) => ({ [name]: 1 }))));
+  const byName = Object.fromEntries(sums.map(([name, sum]) => [name, sum / per]));
+  return { at: (all.at(-1)?.at ?? from) + messageDelayTicks, byName };
+}
+
+function firstChangeFrom(
+  from: Ticks,
+  sent: readonly ChangeMessage[],
+): Measurements['leaderChange'] {
+  // The era stays 0 if the old leader stays. A replica that restarts may add to a change from before the fault.
+  const before = Math.max(0, ...sent.filter(({ at }) => at < from).map(({ change }) => change.era));
+  const eras = new Set(sent.map(({ change }) => change.era).filter((era) => era > before));
+  const first = Math.min(...eras);
+  const ofFirst = sent.filter(({ change }) => change.era === first);
+  return { ...countMessages(ofFirst, from, Infinity), changes: eras.size };
 }
 
 function buyersIn({ clients }: Simulation): CarBuyerResult[] {
@@ -265,19 +279,21 @@ function gapsIn(times: readonly Ticks[], from: Ticks): Measurements['stop'][] {
   });
 }
 
-interface SentMessage {
+interface NamedMessage {
   readonly at: Ticks;
   readonly name: string;
-  /** The message's name plus its shape, so that a refusal or a nil vote counts as a separate kind. */
-  readonly kind: string;
-  /** Whether the protocol counts this message towards a decision. Heartbeats and forwarded requests do not count. */
-  readonly isForDecision: boolean;
+}
+
+interface ChangeMessage extends NamedMessage {
+  readonly change: LeaderChange;
 }
 
 /** A simulated cluster whose script is built while it runs. It records messages, executed commands and leaders. */
 class ComparisonRun {
   readonly simulation: Simulation;
-  readonly sent: SentMessage[] = [];
+  /** Without heartbeats and forwarded requests. */
+  readonly sentForDecisions: NamedMessage[] = [];
+  readonly sentForChanges: ChangeMessage[] = [];
   /** When a replica executed a command, and whether it was the first to reach that index. */
   readonly executed: { readonly at: Ticks; readonly isFirst: boolean }[] = [];
   readonly leaders: LeaderSample[] = [];
@@ -286,25 +302,26 @@ class ComparisonRun {
   readonly #script: Script & { readonly steps: ScriptStep[] };
   readonly #playback: ScriptPlayback;
   readonly #protocol: AnyHarness['protocol'];
-  readonly #sorters = new Map<string, MessageClassifier<unknown> | undefined>();
+  readonly #tallies = new Map<string, MessageTally<unknown>>();
   #written = 0;
   #reached = 0;
   /** For a protocol without a log: the keys whose write some replica has applied. */
   readonly #taken = new Set<string>();
 
-  constructor(harness: AnyHarness, { fault, nodes, seed }: ComparisonPlan) {
-    const { name: protocol, title } = (this.#protocol = harness.protocol);
+  constructor(harness: AnyHarness, { fault, nodes, switches, seed }: ComparisonPlan) {
+    const { name: protocol } = (this.#protocol = harness.protocol);
     const world = {
       ...quietWorld,
       seed,
       nodes,
+      switches: [...switches],
       clients: nodes,
       names: simulatedMemberNames.slice(0, nodes),
       pace: 'wifi' as const,
       network: { ...quietWorld.network, delayMin: messageDelayTicks },
       disk: { ...quietWorld.disk, delayMin: 0 },
     };
-    const about = `${title}: ${fault.title.toLowerCase()}`;
+    const about = `${titleWithSwitches(harness.protocol, switches)}: ${fault.title.toLowerCase()}`;
     this.#script = { title: about, protocol, bug: null, world, steps: [], until: 0 };
     this.#playback = playbackOf(this.#script, harness, { trace: (event) => this.#note(event) });
     this.simulation = this.#playback.simulation;
@@ -417,13 +434,34 @@ class ComparisonRun {
     this.#script.steps.push(...stepsAt(this.simulation.queue.now, ...actions));
   }
 
-  #note({ replica, cause, effects }: TraceEvent<unknown, unknown>): void {
+  #noteMessages(event: TraceEvent<unknown, unknown>): void {
+    const { replica, cause, effects } = event;
     const { messageCounts } = this.#protocol;
+    const { queue } = this.simulation;
+    if (cause.type === 'start') {
+      const tally = new MessageTally(messageCounts, (name, change) =>
+        this.sentForChanges.push({ at: queue.now, name, change }),
+      );
+      this.#tallies.set(replica, tally);
+    }
+    // If the protocol does not sort its messages, all of them count towards a decision.
+    const forDecisions = messageCounts
+      ? (this.#tallies.get(replica)?.add(event) ?? []).filter(({ kind }) =>
+          messageCounts.kinds.some(({ id }) => id === kind),
+        )
+      : effects.flatMap((effect) =>
+          effect.type === 'send' ? effect.to.flatMap((to) => (to === replica ? [] : effect)) : [],
+        );
+    for (const { message } of forDecisions) {
+      const { name } = this.#protocol.summarizeMessage(message);
+      this.sentForDecisions.push({ at: queue.now, name });
+    }
+  }
+
+  #note(event: TraceEvent<unknown, unknown>): void {
+    this.#noteMessages(event);
     const at = this.simulation.queue.now;
-    if (cause.type === 'start') this.#sorters.set(replica, messageCounts?.createClassifier());
-    const sorter = this.#sorters.get(replica);
-    sorter?.beginStep(cause.type === 'receive' ? cause : null);
-    for (const effect of effects) {
+    for (const effect of event.effects) {
       if (effect.type === 'apply' && effect.command) {
         this.executed.push({ at, isFirst: effect.index > this.#reached });
         this.#reached = Math.max(this.#reached, effect.index);
@@ -431,13 +469,6 @@ class ComparisonRun {
       if (effect.type === 'take') {
         this.executed.push({ at, isFirst: !this.#taken.has(effect.command.key) });
         this.#taken.add(effect.command.key);
-      }
-      if (effect.type !== 'send') continue;
-      const { name, shape } = this.#protocol.summarizeMessage(effect.message);
-      for (const to of effect.to.filter((id) => id !== replica)) {
-        const purpose = sorter?.classify(to, effect.message);
-        const isForDecision = messageCounts?.kinds.some(({ id }) => id === purpose) ?? true;
-        this.sent.push({ at, name, kind: `${name} ${shape}`, isForDecision });
       }
     }
   }

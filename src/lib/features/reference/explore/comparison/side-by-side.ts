@@ -1,10 +1,12 @@
 /** Converts a comparison to and from a URL, and builds the table of its results. */
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { titleWithSwitches } from '#protocols/shared/contract/switches.ts';
 import { seconds } from '#protocols/shared/contract/display/words.ts';
 import {
   defaultComparison,
   bftComparison,
   capComparison,
+  defaultRoomSwitches,
   protocolNamed,
   protocolNames,
   type ProtocolName,
@@ -22,39 +24,69 @@ import { endpointNameIn } from '#ui/screens/alone/script-text.ts';
 /** The protocols that have clients. Only these can run the comparison's script, which writes commands. */
 export const comparableProtocols = protocolNames.filter((name) => !protocolNamed(name).instances);
 
+/** A column of the table: a protocol with its switches. */
+export interface Contender {
+  /** Identifies the column in the page's URL. */
+  readonly id: string;
+  readonly title: string;
+  readonly protocol: ProtocolName;
+  readonly switches: readonly string[];
+}
+
+/** Each protocol as new rooms run it, and then without each switch that they turn on. */
+export const contenders: readonly Contender[] = comparableProtocols.flatMap((protocol) => {
+  const usual = defaultRoomSwitches(protocol);
+  return [null, ...usual].map((off) => {
+    const switches = usual.filter((name) => name !== off);
+    const title = titleWithSwitches(protocolNamed(protocol), switches);
+    return { id: off === null ? protocol : `${protocol}-no-${off}`, title, protocol, switches };
+  });
+});
+
+const contendersNamed = (ids: readonly string[]): Contender[] =>
+  contenders.filter(({ id }) => ids.includes(id));
+
 /** Each protocol runs the script once with each of these seeds, because timeouts are random. */
 export const comparisonSeeds = [1, 2, 3, 4, 5];
 
 export interface ComparisonConfig {
   readonly fault: ComparisonFault;
   readonly nodes: number;
-  readonly protocols: readonly ProtocolName[];
+  readonly protocols: readonly Contender[];
 }
 
 /** Predefined sets of protocols to compare, grouped by the faults that they tolerate. */
 export const comparisonPresets = [
-  { title: 'Against crashes', nodes: 5, protocols: defaultComparison },
-  { title: 'Against liars', nodes: 4, protocols: bftComparison },
+  { title: 'Against crashes', nodes: 5, protocols: contendersNamed(defaultComparison) },
+  { title: 'Against liars', nodes: 4, protocols: contendersNamed(bftComparison) },
+  {
+    title: 'View changes',
+    nodes: 7,
+    protocols: contendersNamed(['pbft', 'hotstuff', 'hotstuff-no-linear-view-change', 'jolteon']),
+    fault: comparisonFaults[0],
+  },
   {
     title: 'With and without consensus',
     nodes: 5,
-    protocols: capComparison,
+    protocols: contendersNamed(capComparison),
     fault: lastCarFault,
   },
 ] as const;
 
 /** The numbers of replicas with which all of `protocols` work. */
-export const comparableClusterSizes = (protocols: readonly ProtocolName[]): number[] =>
-  [3, 4, 5, 7].filter((n) => protocols.every((name) => n >= protocolNamed(name).votersMin));
+export const comparableClusterSizes = (protocols: readonly Contender[]): number[] =>
+  [3, 4, 5, 7].filter((n) =>
+    protocols.every(({ protocol }) => n >= protocolNamed(protocol).votersMin),
+  );
 
 export const comparisonAddress = ({ fault, nodes, protocols }: ComparisonConfig): string =>
-  `#/compare/${fault.name}/${nodes}/${protocols.join(',')}`;
+  `#/compare/${fault.name}/${nodes}/${protocols.map(({ id }) => id).join(',')}`;
 
 /** Reads what follows `#/compare/`. A part that is missing or impossible gets its default. */
 export function parseComparisonPath(path: string): ComparisonConfig {
   const [name, size, names = ''] = path.split('/');
-  const known = comparableProtocols.filter((one) => names.split(',').includes(one));
-  const protocols = known.length > 0 ? known : defaultComparison;
+  const known = contendersNamed(names.split(','));
+  const protocols = known.length > 0 ? known : contendersNamed(defaultComparison);
   const nodes = comparableClusterSizes(protocols).find((n) => n >= Number(size)) ?? 5;
   return {
     fault: comparisonFaults.find((one) => one.name === name) ?? comparisonFaults[0],
@@ -74,6 +106,7 @@ export interface ComparisonCell extends LinkedMeasurement {
   readonly amount?: number;
   /** Lines of detail below the value, such as the count of each message type. */
   readonly parts?: readonly string[];
+  readonly note?: string;
   /** The same measurement in each of the runs. */
   readonly all?: readonly LinkedMeasurement[];
   readonly tone?: 'ok' | 'fail';
@@ -115,12 +148,22 @@ function delays(ticks: Ticks): string {
 
 function messages(
   run: ProtocolMeasurements,
-  counted: 'extra' | 'streamed' | 'alone',
+  counted: 'leaderChange' | 'streamed' | 'alone',
 ): ComparisonCell {
   const all = Object.entries(run[counted].byName);
   const sum = all.reduce((total, [, count]) => total + count, 0);
   const parts = all.map(([name, count]) => `${rounded(count)} ${name}`);
   return { ...figure(run, `${rounded(sum)}`, counted), amount: sum, parts };
+}
+
+function leaderChangeOf(run: ProtocolMeasurements): ComparisonCell {
+  const { changes } = run.leaderChange;
+  const cell = messages(run, 'leaderChange');
+  const { messageCounts, terms } = protocolNamed(run.script.protocol as ProtocolName);
+  if (!messageCounts?.leaderChange)
+    return { ...cell, text: terms.roleLegend.leader ? 'not counted' : 'no leader' };
+  if (changes === 0) return { ...cell, text: 'no change' };
+  return changes === 1 ? cell : { ...cell, note: `The first of ${changes} changes` };
 }
 
 export function medianCellOf(cells: readonly ComparisonCell[]): ComparisonCell {
@@ -190,10 +233,10 @@ const rows: readonly Row[] = [
     },
   },
   {
-    title: 'Messages to recover',
+    title: 'Messages for a leader’s change',
     about:
-      'until the longest stop ends; only kinds that were not sent before the fault: the median, then each run',
-    cell: (_, runs) => medianCellOf(runs.map((run) => messages(run, 'extra'))),
+      'from giving up a leader until working with a new one, and what is run again; without writes and heartbeats: the median, then each run',
+    cell: (_, runs) => medianCellOf(runs.map(leaderChangeOf)),
   },
   {
     title: 'Messages for a command in a stream',

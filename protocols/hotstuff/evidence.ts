@@ -28,7 +28,7 @@ import {
   type Vote,
   voteSchema,
 } from './messages.ts';
-import { certificateFormOf, leaderRotationOf } from './setting.ts';
+import { certificateFormOf, leaderRotationOf, settingOf } from './setting.ts';
 import { leaderOf } from './rules.ts';
 import {
   type CommitRule,
@@ -196,7 +196,7 @@ const proposalByNonLeader: Offence = {
     if (parts.length !== 1 || part?.body.kind !== 'PROPOSAL') return null;
     if (rotation.type === 'reputation') return null;
     const { view, block } = part.body;
-    if (part.signer === leaderOf(view, null, { voters, rotation })) return null;
+    if (part.signer === leaderOf(view, null, settingOf(voters, { rotation }))) return null;
     return `proposed ${short(block)} in view ${view}, which another leads`;
   },
 };

@@ -198,7 +198,7 @@ describe('[C34] leaders by reputation around a rest', () => {
   test('neighbours that leave during a rest cost no timeout, also if others take their place', () => {
     const room = restingCluster('hotstuff', 13, byReputation);
     const { cluster, seatAfter } = room;
-    for (const _ of range(4)) {
+    for (let turn = 0; turn < 4; turn++) {
       const leader = room.nextLeader();
       const gone = range(4).map((place) => seatAfter(leader, 1 + place));
       for (const seat of gone) cluster.setAway(seat, 'both');
@@ -213,7 +213,8 @@ describe('[C34] leaders by reputation around a rest', () => {
 
   /** A block of the next view and leader, with a certificate of `signers`. */
   function childOf(parent: Node, hasCommands: boolean, signers: readonly string[]): Node {
-    const [view, height] = [parent.view + 1, parent.height + 1];
+    const view = parent.view + 1;
+    const height = parent.height + 1;
     const votes = signers.map((signer) => ({ signer }));
     const justify = { phase: 'generic', view: parent.view, votes };
     return {

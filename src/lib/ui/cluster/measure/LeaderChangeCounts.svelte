@@ -33,7 +33,7 @@
 <section class="stack loose" aria-labelledby="change-title">
   <h3 id="change-title">Messages of a leader’s change</h3>
   {#if !last && takesTurns}
-    <p>Leaders take turns, which is no change. Crash the next leader, and write.</p>
+    <p>Leaders take turns, which is no change. Crash the leader, and write until its turn comes.</p>
   {:else if !last}
     <p>No leader has changed in this epoch. Crash the leader, and write.</p>
   {/if}

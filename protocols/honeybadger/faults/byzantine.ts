@@ -148,6 +148,8 @@ const tellTwoWords: LieKind = signedTwoWordsLie(
   },
   (writes, liar) => {
     let hasWritten = false;
+    /** Whether a victim has echoed the second batch. */
+    let isEchoed = false;
     let disputed: { readonly n: number; readonly payload: Payload } | null = null;
     let heldJob: Extract<HostJob, { type: 'encrypt' }> | null = null;
     const edit = (effect: BadgerEffect): BadgerEffect[] => {
@@ -168,18 +170,32 @@ const tellTwoWords: LieKind = signedTwoWordsLie(
       const second = withBatch(message, liar, () => payload);
       return second ? writes.tell(effect.to, message, second) : [effect];
     };
-    return (event, step) => {
-      const answer = event.type === 'answer' && event.answer;
-      if (heldJob && answer && answer.type === 'encrypted' && isSame(answer.body, heldJob.body)) {
-        const job = heldJob;
-        heldJob = null;
-        disputed = { n: job.body.instance, payload: answer.ciphertext };
-        return [{ type: 'ask', job }];
-      }
-      const effects = [...step(event)];
-      if (!hasWritten) effects.push(...step({ type: 'request', requests: [writes.first] }));
-      hasWritten = true;
-      return effects.flatMap(edit);
+    return {
+      lie(event, step) {
+        if (
+          'message' in event &&
+          event.message.type === 'ECHO' &&
+          event.from !== liar.self &&
+          disputed
+        ) {
+          isEchoed ||= event.message.statement.body.digest === digestOfPayload(disputed.payload);
+        }
+        const answer = event.type === 'answer' && event.answer;
+        if (heldJob && answer && answer.type === 'encrypted' && isSame(answer.body, heldJob.body)) {
+          const job = heldJob;
+          heldJob = null;
+          disputed = { n: job.body.instance, payload: answer.ciphertext };
+          return [{ type: 'ask', job }];
+        }
+        const effects = [...step(event)];
+        if (!hasWritten) effects.push(...step({ type: 'request', requests: [writes.first] }));
+        hasWritten = true;
+        return effects.flatMap(edit);
+      },
+      check() {
+        if (isEchoed) return 'arrived';
+        return heldJob || liar.state.requests.has(writes.first) ? [] : 'lost';
+      },
     };
   },
 );

@@ -1,4 +1,5 @@
-/** The lie with two words (HB21): the liar proposes two blocks in its next turn. */
+/** The lie with two words (HB21): the liar proposes two blocks in its next turn, or out of turn if it gets none. */
+import { type Attempt, repeatUntilEchoed } from '#protocols/shared/byzantine/attempts.ts';
 import {
   signingJob,
   asForwarded,
@@ -16,8 +17,10 @@ import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { jsonSizeOf } from '#protocols/shared/kit/answer-sizes.ts';
 import { listBytesMax } from '#protocols/shared/kit/requests/batches.ts';
+import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { digestOf } from '../certificates.ts';
 import type { HotStuffNote } from '../events.ts';
-import type { Block, HotStuffMessage } from '../messages.ts';
+import { type Block, highQCViewOf, type HotStuffMessage, proposalFor } from '../messages.ts';
 import { type HotStuffEffect, syncInfoOf } from '../state.ts';
 import { hotStuffLie } from './lie-ids.ts';
 import {
@@ -25,6 +28,7 @@ import {
   isProposal,
   type Liar,
   type LieKind,
+  type ProposalMessage,
   sendTo,
   withBlock,
 } from './edits.ts';
@@ -160,31 +164,108 @@ function withCertificateSent(
   };
 }
 
-/** The liar waits for its turn, and then proposes both words. */
+/** For so many checks in a row, the liar's view may stand still before it gives up on its turn. */
+const stalledChecksMax = 3;
+
+/**
+ * Returns a function that says at each check whether the turn will not come. Reputation skips a slow voter, a very slow
+ * leader finds its view over, and a read that a cut link has lost moves no view.
+ */
+function watchTurn({ state, voters }: Liar): () => boolean {
+  const { rotation } = state.setting;
+  const viewsPerRound = voters.length * (rotation.type === 'round-robin' ? rotation.views : 1);
+  let firstView: number | null = null;
+  let lastView = 0;
+  let stalledChecks = 0;
+  return () => {
+    firstView ??= state.view;
+    stalledChecks = state.view === lastView ? stalledChecks + 1 : 0;
+    lastView = state.view;
+    return state.view > firstView + viewsPerRound || stalledChecks >= stalledChecksMax;
+  };
+}
+
+/** A proposal of `request` for the liar's view, although another replica leads it. `null` while the liar lacks the right parent. */
+function proposalOutOfTurn(request: SignedRequest, { self, state }: Liar): ProposalMessage | null {
+  const { view, highQC: justify, highQCBlock: parent, highTC: tc, decided } = state;
+  if (!parent || highQCViewOf(tc) > justify.view) return null;
+  const height = parent.height + 1;
+  const block = { view, height, proposer: self, justify, checkpoint: null, batch: [request] };
+  const statement = toBeSigned(self, proposalFor(block, digestOf(block, state.setting), tc));
+  return { type: 'PROPOSAL', statement, block, tc, decided };
+}
+
+/**
+ * Proposes both words in the liar's turn, or out of turn if none comes. Honest replicas compare proposals only while
+ * their view lasts, and only those of its leader. If none of them has done so, the liar shows its victims both.
+ */
+function proposeTwoBlocks(
+  writes: TwoWrites<SignedRequest>,
+  liar: Liar,
+): Attempt<HotStuffMessage, HotStuffNote> {
+  const { first, victims } = writes;
+  const others = liar.voters.filter((id) => id !== liar.self);
+  const held: Event<HotStuffMessage>[] = [];
+  const isTurnOverdue = watchTurn(liar);
+  const repeater = repeatUntilEchoed<HotStuffMessage, HotStuffNote>(victims);
+  let stage = awaitTurn(writes, liar, held);
+  let proposals: readonly [ProposalMessage, ProposalMessage] | null = null;
+  let isCompared = false;
+  let isFresh = true;
+  const dispute = oneDispute<HotStuffMessage, HotStuffNote>((message) => {
+    if (!isProposal(message, liar)) return null;
+    const block = withSecondWrite(message.block, writes);
+    if (!block) return null;
+    const second = withBlock(message, block, liar);
+    if (!proposals) {
+      const voting = voteAfterEcho(block.view, victims, ancestorsOf(block, liar));
+      stage = withCertificateSent(block.view, victims, liar, voting);
+    }
+    proposals ??= [message, second];
+    return second;
+  }, writes.tell);
+  return {
+    lie(event, step) {
+      repeater.observe(event);
+      if (event.type === 'receive' && event.message.type === 'HEARD') {
+        const { signer, body } = event.message.statement;
+        isCompared ||= signer === liar.self && body.view === proposals?.[0].block.view;
+      }
+      const effects = dispute.edit(stage(event, step));
+      const released = dispute.hasBegun() ? held.splice(0) : [];
+      return [...effects, ...released.flatMap((one) => dispute.edit(stage(one, step)))];
+    },
+    check() {
+      if (isCompared) return 'arrived';
+      if (proposals && isFresh) {
+        // The others get a whole timeout to compare by themselves.
+        isFresh = false;
+        return [];
+      }
+      if (proposals) {
+        return repeater.repeat([
+          proposals[1],
+          { type: 'HEARD', statement: proposals[0].statement },
+        ]);
+      }
+      const proposal = isTurnOverdue() && proposalOutOfTurn(first, liar);
+      if (!proposal) return [];
+      const effects = dispute.edit(sendTo(others, proposal));
+      stage = (event, step) => step(event);
+      isFresh = false;
+      // All refuse these blocks, so a leader must order the write that waits in the liar's pool.
+      return [...effects, ...sendTo(others, { type: 'REQUEST', requests: [first] })];
+    },
+  };
+}
+
 export const tellTwoWords: LieKind = signedTwoWordsLie(
   {
     id: hotStuffLie.twoWords,
     waitsFor: 'leading',
     tellsWords: 'in its turn',
     forecast: bftForecast,
-    convictedBy: ['E1'],
+    convictedBy: ['E1', 'E13'],
   },
-  (writes, liar) => {
-    const held: Event<HotStuffMessage>[] = [];
-    let stage = awaitTurn(writes, liar, held);
-    const dispute = oneDispute<HotStuffMessage, HotStuffNote>((message) => {
-      if (!isProposal(message, liar)) return null;
-      const block = withSecondWrite(message.block, writes);
-      if (block && !dispute.hasBegun()) {
-        const voting = voteAfterEcho(block.view, writes.victims, ancestorsOf(block, liar));
-        stage = withCertificateSent(block.view, writes.victims, liar, voting);
-      }
-      return block && withBlock(message, block, liar);
-    }, writes.tell);
-    return (event, step) => {
-      const effects = dispute.edit(stage(event, step));
-      const released = dispute.hasBegun() ? held.splice(0) : [];
-      return [...effects, ...released.flatMap((one) => dispute.edit(stage(one, step)))];
-    };
-  },
+  proposeTwoBlocks,
 );

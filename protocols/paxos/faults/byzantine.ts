@@ -174,20 +174,23 @@ const tellTwoWords: LieKind = twoWordsLie(
   ({ decidedUpTo }): PaxosMessage => ({ type: 'Decided', votes: [], decidedUpTo: decidedUpTo + 1 }),
   (writes, { state, voters, self }) => {
     let isTold = false;
-    return (event, step) => {
-      const effects = [...step(event)];
-      if (!isTold) {
-        isTold = true;
-        const slot = state.decidedUpTo + 1;
-        const value = { taker: voters.indexOf(self), requests: [writes.first] };
-        const votes = [{ slot, ballot: 1, step: 0, value }];
-        effects.push({
-          type: 'send',
-          to: voters,
-          message: { type: 'Decided', votes, decidedUpTo: slot },
-        });
-      }
-      return tellBothWrites(effects, writes);
+    return {
+      check: () => 'arrived',
+      lie(event, step) {
+        const effects = [...step(event)];
+        if (!isTold) {
+          isTold = true;
+          const slot = state.decidedUpTo + 1;
+          const value = { taker: voters.indexOf(self), requests: [writes.first] };
+          const votes = [{ slot, ballot: 1, step: 0, value }];
+          effects.push({
+            type: 'send',
+            to: voters,
+            message: { type: 'Decided', votes, decidedUpTo: slot },
+          });
+        }
+        return tellBothWrites(effects, writes);
+      },
     };
   },
 );

@@ -1,7 +1,7 @@
 /**
  * The first lie of every protocol with a log: the liar writes two words to `lunch`, and tells each replica one of them
  * for the same slot. Both are requests of its own client, so it needs nobody's write, and forges nobody's name. After
- * that one slot it follows the protocol.
+ * that one slot it follows the protocol. If a fault spoils the slot, it tries again.
  */
 import {
   defaultLieWords,
@@ -20,8 +20,9 @@ import {
 import type { ClientRequest, SignedRequest } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
+import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import type { Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
-import type { Probe } from '#protocols/shared/kit/probes.ts';
+import type { RequestPool } from '#protocols/shared/kit/requests/request-pool.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { Signed, Statement } from '#protocols/shared/kit/signatures/signed.ts';
 import {
@@ -32,6 +33,13 @@ import {
   splitReceivers,
 } from './edits.ts';
 import { isSend } from './liar.ts';
+import {
+  type Attempt,
+  lieStart,
+  repeatUntilEchoed,
+  signedProbe,
+  untilArrival,
+} from './attempts.ts';
 
 /** The session of the liar's own client. */
 const nonce = 'fffffffe';
@@ -68,7 +76,7 @@ const commonCard = {
 export function twoWordsLie<M, S, N>(
   card: Card<M, S, N>,
   probe: (state: Readonly<S>) => NoInfer<M>,
-  begin: (writes: TwoWrites, liar: LiarContext<M, S, N>) => Lie<M, N>,
+  begin: (writes: TwoWrites, liar: LiarContext<M, S, N>) => Attempt<M, N>,
 ): BehaviourKind<M, S, N> {
   return {
     ...commonCard,
@@ -76,43 +84,46 @@ export function twoWordsLie<M, S, N>(
     forecast: (room) => (room.n > 2 ? card.forecast(room) : oneListenerText),
     convictedBy: [],
     begin: (behaviour, liar) =>
-      afterDrawing((seq) => {
-        const client = clientId(liar.self, nonce);
-        const requestOf = (command: Command) => ({ client, seq, ackedBelow: 1, command });
-        const [first, second] = commandsOf(behaviour);
-        const audience = audienceOf(behaviour, liar);
-        const writes = { first: requestOf(first), second: requestOf(second), ...audience };
-        return afterHearingBothSides(writes, liar, () => probe(liar.state), begin(writes, liar));
-      }),
+      untilArrival(liar.timing, (watch) =>
+        afterDrawing((seq) => {
+          const client = clientId(liar.self, nonce);
+          const requestOf = (command: Command) => ({ client, seq, ackedBelow: 1, command });
+          const [first, second] = commandsOf(behaviour);
+          const audience = audienceOf(behaviour, liar);
+          const writes = { first: requestOf(first), second: requestOf(second), ...audience };
+          const lie = watch(begin(writes, liar));
+          return afterHearingBothSides(writes, liar, () => probe(liar.state), lie);
+        }),
+      ),
   };
 }
-
-const signedProbe: Probe = { type: 'PROBE', tag: 0, isReply: false };
 
 /** The lie for a BFT protocol. Both writes are valid, so the one that loses the slot may commit later. */
 export function signedTwoWordsLie<M, S, N>(
   card: Card<M, S, N> & Pick<BehaviourKind<M, S, N>, 'convictedBy'>,
-  begin: (writes: TwoWrites<SignedRequest>, liar: LiarContext<M, S, N>) => Lie<M, N>,
+  begin: (writes: TwoWrites<SignedRequest>, liar: LiarContext<M, S, N>) => Attempt<M, N>,
 ): BehaviourKind<M, S, N> {
   return {
     ...commonCard,
     ...card,
     needsOwnVote: true,
-    begin(behaviour, liar) {
-      const audience = audienceOf(behaviour, liar);
-      const beginWith = (requests: Batch): Lie<M, N> => {
-        const [first, second] = requests as readonly [SignedRequest, SignedRequest];
-        const writes = { first, second, ...audience };
-        return afterHearingBothSides(writes, liar, () => signedProbe as M, begin(writes, liar));
-      };
-      return afterDrawing((seq) =>
-        afterJob(
-          signingJob(card.id, seq, commandsOf(behaviour)),
-          (event) => signedRequestsIn(event, card.id),
-          beginWith,
-        ),
-      );
-    },
+    begin: (behaviour, liar) =>
+      untilArrival(liar.timing, (watch) => {
+        const audience = audienceOf(behaviour, liar);
+        const beginWith = (requests: Batch): Lie<M, N> => {
+          const [first, second] = requests as readonly [SignedRequest, SignedRequest];
+          const writes = { first, second, ...audience };
+          const lie = watch(begin(writes, liar));
+          return afterHearingBothSides(writes, liar, () => signedProbe as M, lie);
+        };
+        return afterDrawing((seq) =>
+          afterJob(
+            signingJob(card.id, seq, commandsOf(behaviour)),
+            (event) => signedRequestsIn(event, card.id),
+            beginWith,
+          ),
+        );
+      }),
   };
 }
 
@@ -137,9 +148,6 @@ function audienceOf(
 }
 
 // What must happen before the lie can be told.
-
-/** An event to which no honest replica reacts. */
-const lieStart = { type: 'timeout', timer: lieStartTimer } as const;
 
 /** Follows the protocol until the host has done `job`. Then the lie from `next` takes over. */
 function afterJob<M, N, A>(
@@ -289,6 +297,13 @@ export function asForwarded<M>(self: ReplicaId, request: SignedRequest): Event<M
   return { type: 'receive', from: self, message: { type: 'REQUEST', requests: [request] } as M };
 }
 
+interface WithPool {
+  readonly requests: RequestPool;
+}
+
+/** A victim votes for the liar's slot at most so many slots before the liar does. */
+const digestsWatchedMax = 64;
+
 interface ProposerOrVoter<M, S, N> {
   readonly leads: (liar: LiarContext<M, S, N>) => boolean;
   readonly isProposal: (message: M, liar: LiarContext<M, S, N>) => boolean;
@@ -300,39 +315,46 @@ interface ProposerOrVoter<M, S, N> {
  * The lie for PBFT and Tendermint. A leader proposes both words. Any other replica writes the first word, and votes for
  * it. Nobody passes votes on, so its victims get both votes. It then writes the second word, which its vote only names.
  */
-export function proposeOrVoteTwice<M extends object, S, N>(
+export function proposeOrVoteTwice<M extends object, S extends WithPool, N>(
   card: Pick<BehaviourKind<M, S, N>, 'id' | 'convictedBy'>,
-  { leads, isProposal, secondVersion }: ProposerOrVoter<M, S, N>,
+  role: ProposerOrVoter<M, S, N>,
 ): BehaviourKind<M, S, N> {
   const details = {
     waitsFor: 'message',
     tellsWords: 'voting twice',
     forecast: bftForecast,
   } as const;
-  return signedTwoWordsLie({ ...card, ...details }, (writes, liar) => {
-    const asRequest = (request: SignedRequest): Event<M> => ({
-      type: 'request',
-      requests: [request],
-    });
-    let hasWritten = false;
-    let hasVotedTwice = false;
-    /** The digest of the second proposal, until some replica has voted for it. */
-    let unconfirmed: unknown = null;
-    const newDispute = () =>
-      oneDispute<M, N>(
-        (message) => secondVersion(message, writes, liar),
-        (to, first, second) => {
-          if (isProposal(first, liar)) {
-            unconfirmed = statementIn(second)?.body.digest;
-            return writes.tell(to, first, second);
-          }
-          hasVotedTwice = true;
-          const victims = writes.victims.filter((id) => to.includes(id));
-          return [...send<M, N>(to, first), ...send<M, N>(victims, second)];
-        },
-      );
-    let dispute = newDispute();
-    return (event, step) => {
+  return signedTwoWordsLie({ ...card, ...details }, (writes, liar) =>
+    proposalsOrVotes(writes, liar, role),
+  );
+}
+
+const asRequest = <M>(request: SignedRequest): Event<M> => ({
+  type: 'request',
+  requests: [request],
+});
+
+function proposalsOrVotes<M extends object, S extends WithPool, N>(
+  writes: TwoWrites<SignedRequest>,
+  liar: LiarContext<M, S, N>,
+  { leads, isProposal, secondVersion }: ProposerOrVoter<M, S, N>,
+): Attempt<M, N> {
+  let hasWritten = false;
+  const votes = twoVotes<M, N>(writes);
+  /** The digest of the second proposal, until some replica has voted for it. */
+  let unconfirmed: unknown = null;
+  const newDispute = () =>
+    oneDispute<M, N>(
+      (message) => secondVersion(message, writes, liar),
+      (to, first, second) => {
+        if (!isProposal(first, liar)) return votes.cast(to, first, second);
+        unconfirmed = statementIn(second)?.body.digest;
+        return writes.tell(to, first, second);
+      },
+    );
+  let dispute = newDispute();
+  return {
+    lie(event, step) {
       const heard = event.type === 'receive' ? statementIn(event.message) : null;
       if (unconfirmed !== null && heard && heard.signer !== liar.self) {
         // Another leader proposes the first write, so the liar had proposed in a view that was over. It votes twice instead.
@@ -341,17 +363,58 @@ export function proposeOrVoteTwice<M extends object, S, N>(
         if (wasIgnored || heard.body.digest === unconfirmed) unconfirmed = null;
       }
       const effects = [...step(event)];
+      votes.observe(event, effects);
       if (!hasWritten) {
         const { first } = writes;
         effects.push(...step(leads(liar) ? asForwarded(liar.self, first) : asRequest(first)));
         hasWritten = true;
       }
-      const hadVotedTwice = hasVotedTwice;
+      const wereCast = votes.areCast();
       const edited = dispute.edit(effects);
-      if (hasVotedTwice && !hadVotedTwice) edited.push(...step(asRequest(writes.second)));
+      if (votes.areCast() && !wereCast) edited.push(...step(asRequest(writes.second)));
       return edited;
-    };
-  });
+    },
+    check() {
+      if (votes.areCast()) return votes.check(liar.state.requests.has(writes.second));
+      if (dispute.hasBegun() && unconfirmed === null) return 'arrived';
+      return liar.state.requests.has(writes.first) ? [] : 'lost';
+    },
+  };
+}
+
+/** The two votes of a liar. Nobody acknowledges a vote, so the liar repeats both if it sees a sign of a cut link. */
+function twoVotes<M extends object, N>(writes: TwoWrites) {
+  const { victims, second: secondWrite } = writes;
+  const repeater = repeatUntilEchoed<M, N>(victims);
+  /** The latest digests that victims have signed. A victim that took no part in the slot may have missed the votes too. */
+  const victimDigests = new BoundedMap<unknown, true>(digestsWatchedMax);
+  let votes: readonly [M, M] | null = null;
+  let hasVictimTakenPart = false;
+  let wasWriteRepeated = false;
+  const repeatsWrite = (effect: Effect<M, N>): boolean =>
+    isSend(effect) &&
+    'requests' in effect.message &&
+    (effect.message.requests as Batch).some((request) => request === secondWrite);
+  return {
+    areCast: (): boolean => votes !== null,
+    cast(to: readonly ReplicaId[], first: M, second: M): Effect<M, N>[] {
+      votes = [first, second];
+      const receivers = victims.filter((id) => to.includes(id));
+      return [...send<M, N>(to, first), ...send<M, N>(receivers, second)];
+    },
+    observe(event: Event<M>, effects: readonly Effect<M, N>[]): void {
+      repeater.observe(event);
+      const heard = 'message' in event ? statementIn(event.message) : null;
+      if (heard && victims.includes(heard.signer)) victimDigests.set(heard.body.digest, true);
+      if (!votes) return;
+      hasVictimTakenPart ||= victimDigests.has(statementIn(votes[0])?.body.digest);
+      wasWriteRepeated ||= effects.some(repeatsWrite);
+    },
+    check(isWritePending: boolean): ReturnType<Attempt<M, N>['check']> {
+      if (hasVictimTakenPart && !wasWriteRepeated) return isWritePending ? [] : 'arrived';
+      return repeater.repeat(votes ?? []);
+    },
+  };
 }
 
 export const bftForecast: BehaviourKind<unknown, unknown, unknown>['forecast'] = ({
@@ -359,5 +422,5 @@ export const bftForecast: BehaviourKind<unknown, unknown, unknown>['forecast'] =
   liarCount,
 }) =>
   liarCount <= f
-    ? 'The copies stay equal. The others compare what they got, and convict you.'
+    ? 'The copies stay equal. The others compare what they got, and convict you. There is no proof until one of them has seen both words.'
     : 'With accomplices that vote for both words, the copies can differ: a fork.';

@@ -1,4 +1,5 @@
 /** The lie with two words, for the protocols on the log layer: Raft, VR and Zab. */
+import type { Attempt } from '#protocols/shared/byzantine/attempts.ts';
 import { send } from '#protocols/shared/byzantine/edits.ts';
 import { isSend } from '#protocols/shared/byzantine/liar.ts';
 import { tellBothWrites, type TwoWrites } from '#protocols/shared/byzantine/two-words.ts';
@@ -35,12 +36,13 @@ export function tellWordsInLog<M extends { readonly type: string }, N>(
   writes: TwoWrites,
   state: Readonly<LogState>,
   takeover: Takeover<M, N>,
-): Lie<M, N> {
+): Attempt<M, N> {
   const { first } = writes;
   let hasWritten = false;
-  let mayTakeOver = true;
+  let isExecuted = false;
+  let takeoverTerm: number | null = null;
   let advances = 0;
-  return (event, step) => {
+  const lie: Lie<M, N> = (event, step) => {
     const { lastApplied } = state;
     const effects = [...step(event)];
     if (state.lastApplied > lastApplied) advances++;
@@ -50,11 +52,11 @@ export function tellWordsInLog<M extends { readonly type: string }, N>(
       effects.push(...step({ type: 'request', requests: [first] }));
     }
     // A leader that is replaced before it has executed its write starts again, as a follower.
-    if (effects.some((effect) => isAnswerTo(first, effect))) mayTakeOver = false;
+    isExecuted ||= effects.some((effect) => isAnswerTo(first, effect));
     const hearsLeader = !isLeader && event.type === 'receive' && event.from === state.leaderId;
     const isTime = state.lastApplied === lastIndexOf(state.log) || advances >= advancesMax;
-    if (mayTakeOver && hearsLeader && isTime) {
-      mayTakeOver = false;
+    if (!isExecuted && takeoverTerm === null && hearsLeader && isTime) {
+      takeoverTerm = state.currentTerm;
       hasWritten ||= takeover.tellsWords;
       effects.push(...takeover.messages());
     }
@@ -67,6 +69,14 @@ export function tellWordsInLog<M extends { readonly type: string }, N>(
     });
     return tellBothWrites(unforwarded, writes);
   };
+  const check: Attempt<M, N>['check'] = () => {
+    if (isExecuted) return 'arrived';
+    if (takeoverTerm === null) return [];
+    // The others follow a liar that poses as their leader into a later term.
+    if (takeover.tellsWords) return state.currentTerm > takeoverTerm ? 'arrived' : 'lost';
+    return state.leaderId === null ? [] : 'lost';
+  };
+  return { lie, check };
 }
 
 function isAnswerTo(

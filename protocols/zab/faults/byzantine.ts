@@ -62,7 +62,7 @@ const tellTwoWords: LieKind = twoWordsLie(
       voters.filter((id) => id !== self),
     );
     let isCampaigning = false;
-    const tell = tellWordsInLog<ZabMessage, ZabNote>(writes, state, {
+    const attempt = tellWordsInLog<ZabMessage, ZabNote>(writes, state, {
       tellsWords: false,
       messages() {
         isCampaigning = true;
@@ -72,9 +72,12 @@ const tellTwoWords: LieKind = twoWordsLie(
         return send(leader, { type: 'FollowerInfo', acceptedEpoch: state.currentTerm + 1 });
       },
     });
-    return (event, step) => {
-      if (state.role.name === 'leader') isCampaigning = false;
-      return tell(event, (next) => (isCampaigning ? cheat(next, step) : step(next)));
+    return {
+      ...attempt,
+      lie(event, step) {
+        if (state.role.name === 'leader') isCampaigning = false;
+        return attempt.lie(event, (next) => (isCampaigning ? cheat(next, step) : step(next)));
+      },
     };
   },
 );

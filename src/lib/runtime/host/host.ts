@@ -14,6 +14,7 @@ import type { ClientMessage } from '#protocols/shared/contract/service/client.ts
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
+  lieCheckTimer,
   lieStartTimer,
   type DurableState,
   type Effect,
@@ -329,7 +330,8 @@ export class ReplicaHost<M, S, N> {
       }
       case 'setTimer': {
         const { timer, ticksMin, ticksMax } = effect;
-        const ticks = ticksMin + (this.#environment.random() % (ticksMax - ticksMin + 1));
+        const drawn = timer === lieCheckTimer ? 0 : this.#environment.random();
+        const ticks = ticksMin + (drawn % (ticksMax - ticksMin + 1));
         this.#timers.set(timer, this.#time.now(), ticks);
         return { type: 'setTimer', timer, ticks };
       }

@@ -3,7 +3,11 @@ import * as v from 'valibot';
 import { declaredLies, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import type { DurableState, Event } from '#protocols/shared/contract/replica.ts';
+import {
+  type DurableState,
+  type Event,
+  lieCheckTimer,
+} from '#protocols/shared/contract/replica.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { Service } from '#protocols/shared/contract/service/service.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -275,9 +279,12 @@ export class ReplayedIncarnation implements IncarnationSteps {
     const { steps: step } = this;
     try {
       const effects = this.#current.step(event);
+      const matches = (some: readonly unknown[]): boolean =>
+        some.length === recorded.effects.length &&
+        some.every((one, i) => matchesRecordedEffect(one, recorded.effects[i]));
       const isEqual = (): boolean =>
-        effects.length === recorded.effects.length &&
-        effects.every((one, i) => matchesRecordedEffect(one, recorded.effects[i]));
+        matches(effects) ||
+        matches(effects.filter((one) => one.type !== 'setTimer' || one.timer !== lieCheckTimer));
       if (!this.difference && !isEqual()) this.difference = { step, recorded, now: { effects } };
       return effects;
     } catch (error) {

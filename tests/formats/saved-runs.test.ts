@@ -123,6 +123,16 @@ test.each(oldRuns)(
   },
 );
 
+test('a liar of 0.6.0 is reproduced, although it set no timer to check that its words arrive', async () => {
+  const fixture = new Blob([new Uint8Array(readFixture('0.6.0/hotstuff.run.gz'))]);
+  const replayed = await replaySavedRun(
+    await readRunFile(await openBlob(fixture)),
+    () => undefined,
+  );
+  const liars = replayed.ok ? replayed.incarnations.filter(({ hasLied }) => hasLied) : [];
+  expect(liars.map(({ isReproduced }) => isReproduced)).toEqual([true]);
+});
+
 test.each(fixturePaths.filter((path) => /^record-.*\.run\.gz$/.test(path)))(
   '%s shows the same pictures without a core, also under a later version',
   async (path) => {

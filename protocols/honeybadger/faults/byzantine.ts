@@ -18,6 +18,7 @@ import {
   withoutClient,
 } from '#protocols/shared/byzantine/mutator.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
+import { comparisonText } from '#protocols/shared/byzantine/two-commands.ts';
 import {
   bftForecast,
   signedTwoWordsLie,
@@ -129,7 +130,7 @@ const sendTwoBatches: LieKind = {
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
     liarCount <= f
-      ? 'All deliver the same one, or none. The others compare their copies, and name the liar.'
+      ? `All deliver the same one, or none. ${comparisonText}`
       : 'With accomplices, honest replicas may execute different batches.',
   convictedBy: ['E1', 'E2'],
   begin: equivocateWith((message, liar) =>

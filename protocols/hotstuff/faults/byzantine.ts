@@ -124,7 +124,7 @@ const equivocate: LieKind = {
   waitsFor: 'leading',
   forecast: ({ f, liarCount }) =>
     liarCount <= f
-      ? 'At most one of the two is certified. The two proposals together convict it.'
+      ? 'At most one of the two is certified. A replica that sees both convicts you. If the view ends before that, there is no proof.'
       : 'With accomplices both can be certified, and the blocks above them committed: a fork.',
   convictedBy: ['E1'],
   begin(behaviour, liar) {

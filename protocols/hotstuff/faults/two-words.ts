@@ -229,7 +229,10 @@ function proposeTwoBlocks(
       repeater.observe(event);
       if (event.type === 'receive' && event.message.type === 'HEARD') {
         const { signer, body } = event.message.statement;
-        isCompared ||= signer === liar.self && body.view === proposals?.[0].block.view;
+        // A lone victim may miss what the others relay, and then nobody has both blocks.
+        const reachesMany = victims.length > 1 || victims.includes(event.from);
+        isCompared ||=
+          reachesMany && signer === liar.self && body.view === proposals?.[0].block.view;
       }
       const effects = dispute.edit(stage(event, step));
       const released = dispute.hasBegun() ? held.splice(0) : [];
@@ -264,7 +267,10 @@ export const tellTwoWords: LieKind = signedTwoWordsLie(
     id: hotStuffLie.twoWords,
     waitsFor: 'leading',
     tellsWords: 'in its turn',
-    forecast: bftForecast,
+    forecast: (room) =>
+      room.liarCount <= room.f
+        ? 'The copies stay equal. The others compare what they got, and convict you. Your replica helps them.'
+        : bftForecast(room),
     convictedBy: ['E1', 'E13'],
   },
   proposeTwoBlocks,

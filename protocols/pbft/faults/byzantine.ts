@@ -20,7 +20,11 @@ import {
   type Mutator,
   withoutClient,
 } from '#protocols/shared/byzantine/mutator.ts';
-import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
+import {
+  conflictingBatch,
+  awaitTwoCommands,
+  comparisonText,
+} from '#protocols/shared/byzantine/two-commands.ts';
 import { fakeDigest, doubleVoteLie } from '#protocols/shared/byzantine/two-votes.ts';
 import { proposeOrVoteTwice, withSecondWrite } from '#protocols/shared/byzantine/two-words.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
@@ -131,7 +135,7 @@ const equivocate: LieKind = {
   waitsFor: 'leading',
   forecast: ({ f, liarCount }) =>
     liarCount <= f
-      ? 'At most one version wins. The others compare what they got, and convict you.'
+      ? `At most one version wins. ${comparisonText}`
       : 'With accomplices, honest replicas commit different batches: a fork.',
   convictedBy: ['E1'],
   begin(behaviour, liar) {
@@ -335,7 +339,7 @@ const signFalseCheckpoint: LieKind = {
   waitsFor: 'checkpoint',
   forecast: ({ f, liarCount }) =>
     liarCount <= f
-      ? 'No quorum signs that state; it convicts itself by signing two.'
+      ? 'No quorum signs that state. There is a proof only if one replica also gets your true checkpoint.'
       : 'Only a quorum of liars could make it stable.',
   convictedBy: ['E3'],
   begin: (behaviour, liar) => {
@@ -587,7 +591,7 @@ const sendTwoNewViews = newViewLie(
   'As the new primary, send some another NEW-VIEW',
   {
     forecast: () =>
-      'Both are valid and propose the same batches, but signing two convicts the liar.',
+      'Both are valid and propose the same batches. There is a proof only if one replica gets both.',
     convictedBy: ['E6'],
     change: (body) => ({ ...body, viewChanges: [...body.viewChanges].reverse() }),
   },

@@ -124,7 +124,7 @@ const tellTwoWords: LieKind = twoWordsLie(
   logProbe,
   (writes, { state, voters, self }) =>
     tellWordsInLog(writes, state, {
-      tellsWords: true,
+      ackType: 'AppendEntriesResponse',
       messages() {
         const term = state.currentTerm + 1;
         const last = lastPositionOf(state.log);

@@ -22,3 +22,6 @@ export const genericLie = {
   unauthorizedAdmin: 'G23',
   mutate: 'MU1',
 } as const;
+
+/** The lies that help the others to convict the liar: HotStuff's two words. Screens say so beside the conviction. */
+export const selfRevealingLies: readonly string[] = ['HB21'];

@@ -12,6 +12,10 @@ import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
 import { requestKey, type Batch } from '#protocols/shared/kit/requests/signed-batch.ts';
 
+/** The forecast for an equivocation in a protocol whose replicas relay a proposal when they see a vote for another. */
+export const comparisonText =
+  'The others compare what they got, and convict you. If a fault keeps them from comparing, there is no proof.';
+
 const secondCommandTimer = 'byzantine second command';
 
 /** Replicas forward their clients' commands in `requests`. */

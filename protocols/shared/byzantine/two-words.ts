@@ -33,6 +33,7 @@ import {
   splitReceivers,
 } from './edits.ts';
 import { isSend } from './liar.ts';
+import { comparisonText } from './two-commands.ts';
 import {
   type Attempt,
   lieStart,
@@ -422,5 +423,5 @@ export const bftForecast: BehaviourKind<unknown, unknown, unknown>['forecast'] =
   liarCount,
 }) =>
   liarCount <= f
-    ? 'The copies stay equal. The others compare what they got, and convict you. There is no proof until one of them has seen both words.'
+    ? `The copies stay equal. ${comparisonText}`
     : 'With accomplices that vote for both words, the copies can differ: a fork.';

@@ -148,7 +148,7 @@ export type WordTelling =
   | 'posing as leader'
   /** It cannot propose. It writes the first word and votes for it. The victims also get a vote for the second. */
   | 'voting twice'
-  /** The leaders rotate, and its turn comes without any press. */
+  /** The leaders rotate, and its turn comes without any press. If it is skipped, it proposes out of turn. */
   | 'in its turn'
   /** It forces an election, and cheats to win it. That needs no press. */
   | 'after an election';

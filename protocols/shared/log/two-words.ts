@@ -22,8 +22,11 @@ const advancesMax = 8;
 
 /** What a follower does, since only a leader may send entries. */
 export interface Takeover<M, N> {
-  /** Whether these messages tell the words. Otherwise they only help the liar to become the leader. */
-  readonly tellsWords: boolean;
+  /**
+   * If these messages tell the words, the type of the message that acknowledges them. `null` if they only help the liar
+   * to become the leader.
+   */
+  readonly ackType: string | null;
   messages(): readonly Effect<M, N>[];
 }
 
@@ -40,9 +43,13 @@ export function tellWordsInLog<M extends { readonly type: string }, N>(
   const { first } = writes;
   let hasWritten = false;
   let isExecuted = false;
-  let takeoverTerm: number | null = null;
+  let hasTakenOver = false;
+  let isAcknowledged = false;
   let advances = 0;
   const lie: Lie<M, N> = (event, step) => {
+    if (hasTakenOver && event.type === 'receive' && writes.victims.includes(event.from)) {
+      isAcknowledged ||= event.message.type === takeover.ackType;
+    }
     const { lastApplied } = state;
     const effects = [...step(event)];
     if (state.lastApplied > lastApplied) advances++;
@@ -55,9 +62,9 @@ export function tellWordsInLog<M extends { readonly type: string }, N>(
     isExecuted ||= effects.some((effect) => isAnswerTo(first, effect));
     const hearsLeader = !isLeader && event.type === 'receive' && event.from === state.leaderId;
     const isTime = state.lastApplied === lastIndexOf(state.log) || advances >= advancesMax;
-    if (!isExecuted && takeoverTerm === null && hearsLeader && isTime) {
-      takeoverTerm = state.currentTerm;
-      hasWritten ||= takeover.tellsWords;
+    if (!isExecuted && !hasTakenOver && hearsLeader && isTime) {
+      hasTakenOver = true;
+      hasWritten ||= takeover.ackType !== null;
       effects.push(...takeover.messages());
     }
     // An honest leader that got the first write would tell it to everybody.
@@ -70,10 +77,10 @@ export function tellWordsInLog<M extends { readonly type: string }, N>(
     return tellBothWrites(unforwarded, writes);
   };
   const check: Attempt<M, N>['check'] = () => {
+    if (!hasTakenOver) return isExecuted ? 'arrived' : [];
+    if (takeover.ackType !== null) return isAcknowledged ? 'arrived' : 'lost';
     if (isExecuted) return 'arrived';
-    if (takeoverTerm === null) return [];
-    // The others follow a liar that poses as their leader into a later term.
-    if (takeover.tellsWords) return state.currentTerm > takeoverTerm ? 'arrived' : 'lost';
+    // The election is over, and the liar's write is still not executed.
     return state.leaderId === null ? [] : 'lost';
   };
   return { lie, check };

@@ -16,7 +16,11 @@ import {
   type Mutator,
   withoutClient,
 } from '#protocols/shared/byzantine/mutator.ts';
-import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
+import {
+  conflictingBatch,
+  awaitTwoCommands,
+  comparisonText,
+} from '#protocols/shared/byzantine/two-commands.ts';
 import { fakeDigest, doubleVoteLie } from '#protocols/shared/byzantine/two-votes.ts';
 import { proposeOrVoteTwice, withSecondWrite } from '#protocols/shared/byzantine/two-words.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
@@ -130,7 +134,7 @@ const equivocate: LieKind = {
   waitsFor: 'leading',
   forecast: ({ f, liarCount }) =>
     liarCount <= f
-      ? 'At most one version wins. The others compare what they got, and convict you.'
+      ? `At most one version wins. ${comparisonText}`
       : 'With accomplices that vote for both, honest replicas decide differently: a fork.',
   convictedBy: ['E1'],
   begin(behaviour, liar) {
@@ -204,7 +208,7 @@ const forgetLock: LieKind = {
   waitsFor: 'command',
   forecast: ({ f, liarCount }) =>
     liarCount <= f
-      ? 'Nothing changes until a round fails. Then the honest locks hold, and its two votes convict the liar.'
+      ? 'Nothing changes until a round fails. Then the honest locks hold. There is a proof only if you vote against your lock.'
       : 'If the victims are cut off from the others, they decide another value in a later round: a fork.',
   convictedBy: ['E14'],
   begin(behaviour, liar) {

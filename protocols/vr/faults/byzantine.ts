@@ -60,7 +60,7 @@ const tellTwoWords: LieKind = twoWordsLie(
   logProbe,
   (writes, { state, voters, self }) =>
     tellWordsInLog(writes, state, {
-      tellsWords: true,
+      ackType: 'PrepareOk',
       messages() {
         const view = laterViewAsPrimary(state);
         const after = state.lastApplied;

@@ -63,7 +63,7 @@ const tellTwoWords: LieKind = twoWordsLie(
     );
     let isCampaigning = false;
     const attempt = tellWordsInLog<ZabMessage, ZabNote>(writes, state, {
-      tellsWords: false,
+      ackType: null,
       messages() {
         isCampaigning = true;
         // A replica that has looked for a leader alone is rounds ahead, and would sit out the others' election.

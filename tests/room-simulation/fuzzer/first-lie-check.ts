@@ -48,6 +48,8 @@ interface Cores {
   /** The other replicas that run, and get the liar's messages. */
   readonly reached: readonly Core[];
   readonly quorum: number;
+  /** Whether the lie has words, and leaders take turns. Then a liar that gets no turn proposes out of turn. */
+  readonly needsNoTurn: boolean;
 }
 
 /** `null` unless the replica of this session runs. */
@@ -72,6 +74,9 @@ function coresOf(room: SimulatedRoom, { id, run, forensics }: RoomSession): Core
       : null,
     reached: cores.filter((core) => core !== liar && reaches(liar, core)),
     quorum: quorumOf(run),
+    needsNoTurn:
+      forensics.lying.at(-1)?.words !== undefined &&
+      !protocolNamed(run.genesis.protocol).terms.staleLeaderText,
   };
 }
 
@@ -95,7 +100,7 @@ function lacksVictim({ victims, rest, reached }: Cores): boolean {
 const obstacles: readonly (readonly [RegExp, (cores: Cores) => boolean])[] = [
   [/^the next view$/, (cores) => hasLeftAlone(cores) || lacksQuorum(cores)],
   [/^a replica to lie to$/, ({ victims, rest }) => victims.length === 0 || rest?.length === 0],
-  [/^your turn to lead$/, ({ own }) => own.role !== 'leader'],
+  [/^your turn to lead$/, ({ own, needsNoTurn }) => !needsNoTurn && own.role !== 'leader'],
   [/^another replica to lead$/, ({ own }) => own.role === 'leader'],
   [/^your replica to vote again$/, ({ own }) => own.assumptionBroken !== null],
   [/^a link to the others$/, ({ reached }) => reached.length === 0],
@@ -109,6 +114,16 @@ function isReallyMissing(awaited: string, cores: Cores | null): boolean {
   if (cores.reached.some(({ session }) => awaited.startsWith(`${session.seat.name} `)))
     return false;
   return obstacles.some(([words, isMissing]) => words.test(awaited) && isMissing(cores));
+}
+
+/** A round of steady leaders at the slowest pace, and the timeouts after which a liar gives up on its turn. */
+const turnMsMax = 150_000;
+
+/** Gives a lie that waits only for its turn the time to get one, or to do without. */
+async function awaitTurn(room: SimulatedRoom, liar: Person, session: RoomSession): Promise<void> {
+  if (!coresOf(room, session)?.needsNoTurn) return;
+  const waitsFor = () => liar.view?.forensics?.liar?.waitsFor ?? '';
+  await room.until(turnMsMax, () => !/^your turn to lead(, which[^,]*)?$/.test(waitsFor()));
 }
 
 export type ShownScreen = Pick<Person['tab'], 'view' | 'screen'>;
@@ -187,8 +202,9 @@ function standingLieProblem(
  */
 export async function checkStandingLies(room: SimulatedRoom): Promise<void> {
   for (const { viewer, session } of readingsIn(room)) {
-    if (session.forensics.isLying)
-      await expectSoon(room, 'lie', () => standingLieProblem(room, viewer, session));
+    if (!session.forensics.isLying) continue;
+    await awaitTurn(room, viewer, session);
+    await expectSoon(room, 'lie', () => standingLieProblem(room, viewer, session));
   }
 }
 
@@ -222,6 +238,8 @@ export async function expectFirstLie(room: SimulatedRoom, liar: Person): Promise
     giveWork(room, round);
     if (await room.until(rounds.pauseMs, isTold)) return 'told';
   }
+  await awaitTurn(room, liar, session);
+  if (isTold()) return 'told';
   const awaited = waitsFor() ?? 'nothing';
   if (isReallyMissing(awaited, coresOf(room, session))) return awaited;
   const truth = `not told after ${rounds.count} rounds of commands`;

@@ -9,6 +9,7 @@ import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { startFirstLie } from '../fuzzer/first-lie-check.ts';
+import { headlineTextOn } from '../fuzzer/headline-check.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import { performAction, runCommand, sendCommand } from './helpers/actions.ts';
@@ -22,7 +23,7 @@ import {
   traceOn,
   viewOf,
 } from './helpers/screen.ts';
-import { expectOnScreens, inOrderedRoom, waitFor } from './helpers/story.ts';
+import { expectOnScreens, expectWithin, inOrderedRoom, waitFor } from './helpers/story.ts';
 
 const words: LieWords = ['gnocchi', 'falafel'];
 const [first, second] = words;
@@ -238,6 +239,49 @@ test.each(staged)('%s: new words tell a new lie', (protocol) =>
     );
   }),
 );
+
+describe('hotstuff', () => {
+  const helpOn = (viewer: Person) => viewOf(viewer).convictions.map(({ hasHelped }) => hasHelped);
+
+  test('[HB21] a slow voter, whom reputation skips, proposes out of turn, and reads that', () =>
+    inOrderedRoom(
+      { protocol: 'hotstuff', switches: ['reputation'] },
+      async (room, [ana, ben, cleo, dan]) => {
+        for (const other of [ana, ben, cleo]) {
+          performAction(dan, {
+            type: 'setLink',
+            fault: { peer: sessionOf(other).id, delayMs: 200 },
+          });
+        }
+        for (const lunch of ['rice', 'soup']) await runCommand(room, ana, `put lunch = ${lunch}`);
+        tell(dan, [ben]);
+        await room.pass(1_000);
+        expect(headlineTextOn(dan)).toMatch(
+          /^Your lie waits for your turn to lead.* Without a turn, you propose out of turn\./,
+        );
+        const convicted = room.people.map(() => ['Dan']);
+        await expectWithin(room, 30_000, () => room.people.map(convictedNamesOn), convicted);
+        await room.pass(1_000);
+        expect(headlineTextOn(dan)).toContain('You got no turn, so you proposed out of turn.');
+        const { versions } = present(viewOf(cleo).convictions[0]);
+        expect(versions.map(({ text }) => text).sort()).toEqual(
+          words.map((word) => `lunch = ${word}`).sort(),
+        );
+        await waitFor(room, 15_000, () => room.people.every((one) => lunchOf(room, one) === first));
+      },
+    ));
+
+  test('[HB21] every screen says that the liar has helped its conviction', () =>
+    inOrderedRoom({ protocol: 'hotstuff' }, async (room, [ana, ben, cleo]) => {
+      tell(ben, [cleo]);
+      await expectOnScreens(room, room.people, helpOn, [true]);
+      await room.pass(1_000);
+      expect(headlineTextOn(ana)).toContain('That is equivocation. The liar helped to prove it.');
+      expect(headlineTextOn(ben)).toContain(
+        'That is equivocation. Your replica helped to prove it.',
+      );
+    }));
+});
 
 /** Makes a person's tab tell screens another word than its replica holds: in its traces, or beside its proofs. */
 function mislabel(forger: Person, where: 'traces' | 'proofs'): void {

@@ -418,7 +418,7 @@ describe('lies', () => {
       },
     };
     expect(words(picture)).toBe(
-      'You lie about slot 7. | Ben and Cleo get “rice”. Dan gets “pasta”. Nobody has a proof yet.',
+      'You lie about slot 7. | Ben and Cleo get “rice”. Dan gets “pasta”. Nobody has a proof yet: one replica must see both.',
     );
     expect(words(picture, { isPublic: true })).toMatch(/^Ana is lying. \| Ana says so/);
   });

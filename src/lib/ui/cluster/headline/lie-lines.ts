@@ -187,20 +187,24 @@ function equivocationIn({ statements }: ConvictionView): string | null {
 }
 
 export function convictionLine(situation: Situation): HeadlineLine | null {
-  const { claims, picture } = situation;
+  const { claims, picture, liar } = situation;
   if (claims.convicted.length === 0) return null;
   const proof =
     claims.convicted.length === 1
       ? picture.convictions.find(({ accused }) => claims.convicted.includes(accused))
       : undefined;
   const equivocation = proof ? equivocationIn(proof) : null;
+  const excess = excessSentence(situation);
   const charge = equivocation ?? proof?.title ?? 'signatures prove the lie';
   return {
     topic: 'conviction',
     title: [`${convictedClause(situation)}:`, `${charge}.`],
     reason: sentences(
       equivocation !== null && 'That is equivocation.',
-      excessSentence(situation) || aftermathSentence(situation),
+      excess,
+      proof?.mine && liar?.isTold && liar.outOfTurn,
+      proof?.hasHelped && `${proof.mine ? 'Your replica' : 'The liar'} helped to prove it.`,
+      !excess && aftermathSentence(situation),
     ),
     tone: 'fail',
     why: whys.conviction,
@@ -266,6 +270,14 @@ function leadershipSentence(situation: Situation): string {
   return leader && formerLeader ? `${leads(situation, leader)} now.` : '';
 }
 
+/** Says that the liar is not convicted, and for an equivocation also why. */
+function missingProofSentence({ liar }: Situation, told: DrawnLie | null): string {
+  const hasTwoCommands = (told?.versions.filter(({ isVerbatim }) => isVerbatim).length ?? 0) > 1;
+  return liar?.lying.at(-1)?.words || (told?.isSigned && hasTwoCommands)
+    ? 'Nobody has a proof yet: one replica must see both.'
+    : 'Nobody has a proof yet.';
+}
+
 /** The headline for a lie of this screen's replica. Only this screen knows the details. */
 export function ownLieLine(situation: Situation): HeadlineLine | null {
   const { you, liar, picture, protocol, claims } = situation;
@@ -282,19 +294,21 @@ export function ownLieLine(situation: Situation): HeadlineLine | null {
       liar.isTold && leadershipSentence(situation),
       absenceSentences(situation, situation.voters)[0],
       isAlone && 'Only you have left this view. You vote again when the others leave it too.',
+      liar.outOfTurn,
     );
     return { ...line, title: [wait], reason, why: isAlone ? whys.leftAlone : why };
   }
   if (you.liar === 'convicted') return null;
-  const proof = protocol.signed ? 'Nobody has a proof yet.' : excessSentence(situation);
   const told = picture.lie?.liar === you.id ? picture.lie : null;
+  const proof = protocol.signed ? missingProofSentence(situation, told) : excessSentence(situation);
   // Without a slot or a command, the versions are only the names of messages, which explain less than the lie's title.
   const isTelling = told && (told.about !== '' || told.versions.some((one) => one.isVerbatim));
   const versions = isTelling ? versionsSentence(situation, told) : '';
   const goesOn = !told?.versions.some((one) => one.isVerbatim) && claims.canCommit.length > 0;
   const result = leadershipSentence(situation) || (goesOn ? 'The others go on.' : '');
   const title = told?.about ? `You lie about ${told.about}.` : 'You are lying.';
-  return { ...line, title: [title, result], reason: sentences(versions || liar?.doing, proof) };
+  const reason = sentences(versions || liar?.doing, liar?.outOfTurn, proof);
+  return { ...line, title: [title, result], reason };
 }
 
 /** The headline if other replicas declare that they are lying. A declaration is not a proof. */

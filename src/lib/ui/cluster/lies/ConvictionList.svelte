@@ -58,6 +58,12 @@
             : `Only ${name}’s key can make this signature.`}
         />
       </p>
+      {#if conviction.hasHelped}
+        <p>
+          This lie helps its own conviction: the liar shows its victims what the others got. A
+          careful liar could often avoid a proof.
+        </p>
+      {/if}
       {#if seats.some((seat) => seat.id === accused && seat.hasLostWrites)}
         <p>
           <span translate="no">{name}</span>

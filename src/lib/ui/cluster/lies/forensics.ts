@@ -20,7 +20,13 @@ import { type Behaviour, ownLieId } from '#protocols/shared/checking/behaviour.t
 import { isDeclaredFaulty, liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
 import { partitionSideWith } from '#ui/cluster/model/partition.ts';
 import { isLeading, isVotingNow, isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
-import { type LieDescription, lieInPresentTense, liePressText, lieWaitText } from './lie-text.ts';
+import {
+  type LieDescription,
+  lieInPresentTense,
+  liePressText,
+  lieWaitText,
+  outOfTurnText,
+} from './lie-text.ts';
 import { type LieVersion, reportedVersionsOf } from './lie-versions.ts';
 import { toldLiesOf, unreachedFrom } from './told-lies.ts';
 import { seatIn, type ClusterState } from '#runtime/cluster/cluster-model.ts';
@@ -85,6 +91,8 @@ export interface LiarView {
   readonly waitsFor: string | null;
   /** The press that ends this wait: `Write a word to trigger it.` Absent or empty if there is none. */
   readonly press?: string;
+  /** What the replica does or did if its turn to lead does not come, as a sentence. Absent or empty for other lies. */
+  readonly outOfTurn?: string;
   /** The versions of a recent lie, each with the names of its receivers. */
   readonly receivers: readonly (LieVersion & { readonly names: string })[];
   /** The lies told so far, newest first. */
@@ -240,7 +248,7 @@ function describeLying(
   lying: readonly Behaviour[],
   self: MemberId,
   { menu, firstLies, seats, cluster: { genesis } }: ForensicsInput,
-): Pick<LiarView, 'titles' | 'doing' | 'isTold' | 'waitsFor' | 'press'> {
+): Pick<LiarView, 'titles' | 'doing' | 'isTold' | 'waitsFor' | 'press' | 'outOfTurn'> {
   const kinds = lying.map(({ what }) => [...menu, ownLie].find(({ id }) => id === what));
   const titles = kinds.map((kind) => kind?.title ?? '');
   const newest = kinds.at(-1);
@@ -248,7 +256,8 @@ function describeLying(
   const doing = lieInPresentTense(newest.title);
   const seat = seats.find(({ id }) => id === self);
   const protocol = protocolNamed(genesis.protocol);
-  const isTold = firstLies.some(({ what }) => what === newest.id);
+  const told = firstLies.find(({ what }) => what === newest.id);
+  const isTold = told !== undefined;
   if (!seat) return { titles, doing, isTold, waitsFor: 'a seat in the cluster' };
   const places = lying.at(-1)?.to;
   const aimedAt = genesis.roster.filter((_, place) => places?.includes(place) ?? true);
@@ -257,7 +266,8 @@ function describeLying(
   const quorum = protocol.quorum(seats.filter(isVotingSeat).length, switches);
   const situation = { seat, seats, victims, protocol, switches, quorum, isTold };
   const waitsFor = lieWaitText(newest, situation);
-  return { titles, doing, isTold, waitsFor, press: liePressText(newest, situation) };
+  const press = liePressText(newest, situation);
+  return { titles, doing, isTold, waitsFor, press, outOfTurn: outOfTurnText(newest, told) };
 }
 
 function whyNotLie({ cluster: { genesis }, mayLie, isRunning }: ForensicsInput): string | null {

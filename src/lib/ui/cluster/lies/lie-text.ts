@@ -4,6 +4,7 @@ import type { AnyOutline } from '#protocols/registry.ts';
 import { partitionSideWith } from '#ui/cluster/model/partition.ts';
 import { isLeading, isVotingNow, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
+import type { NumberedLie } from '#runtime/tab/worker-messages.ts';
 import { unreachedFrom } from './told-lies.ts';
 
 /** What screens need to know of a lie on a protocol's menu. */
@@ -47,6 +48,23 @@ export function lieWaitText(lie: LieDescription, situation: LiarSituation): stri
   if (situation.isTold && goesOn(lie, situation, hasQuorum)) return null;
   if (!hasQuorum) return `${occasion}, and may need a quorum`;
   return lacksLeader(lie, situation) ? `${occasion}, and may need a leader` : occasion;
+}
+
+/**
+ * For a lie that waits for the liar's turn: what the replica does, or has done, without one. Otherwise empty.
+ * @param told the first report of the lie that has reached a victim
+ */
+export function outOfTurnText(
+  { tellsWords }: LieDescription,
+  told: NumberedLie | undefined,
+): string {
+  if (tellsWords !== 'in its turn') return '';
+  if (!told) return 'Without a turn, you propose out of turn.';
+  // In its turn, an honest replica would have proposed too. A repetition has only one of the blocks.
+  const blockCount = told.sent.filter(({ carries }) => carries).length;
+  return told.instead.length === 0 && blockCount > 1
+    ? 'You got no turn, so you proposed out of turn.'
+    : '';
 }
 
 /** Whether the lie waits for a command, and the liar's side has no leader that could propose one. */

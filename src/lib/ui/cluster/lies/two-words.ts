@@ -46,7 +46,7 @@ export function wordTellingText(telling: WordTelling, leader: string): string {
     case 'voting twice':
       return `You are not the ${leader}, so you can only vote twice: once for each word.`;
     case 'in its turn':
-      return `Your replica must wait for its turn as the ${leader}. That turn comes soon.`;
+      return `Your replica waits for its turn as the ${leader}. If it gets none, it proposes out of turn.`;
     case 'after an election':
       return `You are not the ${leader}, so your replica first forces an election, and cheats to win it.`;
   }

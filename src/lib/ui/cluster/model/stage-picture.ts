@@ -1,7 +1,8 @@
 /** What a stage draws of the state of a cluster. */
+import { selfRevealingLies } from '#protocols/shared/byzantine/lie-ids.ts';
 import { convictionIdOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import type { ClusterState } from '#runtime/cluster/cluster-model.ts';
+import { type ClusterState, seatIn } from '#runtime/cluster/cluster-model.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { Viewer } from '#runtime/cluster/seat-views.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
@@ -40,14 +41,20 @@ export function stagePictureOf(
   };
 }
 
-export const convictionViewsOf = (
-  { genesis, convictions, holders }: ClusterState,
+export function convictionViewsOf(
+  cluster: ClusterState,
   viewer: Viewer,
   reports: ProposalReports,
-): readonly ConvictionView[] =>
-  convictions.map((evidence) =>
-    convictionViewOf(evidence, { ...viewer, genesis }, reports, holders[convictionIdOf(evidence)]),
-  );
+): readonly ConvictionView[] {
+  const { genesis, convictions, holders } = cluster;
+  return convictions.map((evidence) => {
+    const holding = holders[convictionIdOf(evidence)];
+    const view = convictionViewOf(evidence, { ...viewer, genesis }, reports, holding);
+    const { behaviours } = seatIn(cluster, evidence.accused).declaration;
+    const hasHelped = behaviours.some(({ what }) => selfRevealingLies.includes(what));
+    return hasHelped ? { ...view, hasHelped } : view;
+  });
+}
 
 export function storeViewOf(copy: ClusterState['store'], { self, name }: Viewer): StoreView {
   const { entries = [], total = 0, from = self } = copy ?? {};

@@ -64,6 +64,8 @@ export interface ConvictionView {
   readonly versions: readonly LieVersion[];
   /** The other replicas that report having received all of the statements. */
   readonly holders: readonly MemberId[];
+  /** Set while the accused declares a lie that helps the others to find this evidence. */
+  readonly hasHelped?: true;
   /** The public key of the accused, which verifies the signatures: 64 hex digits. */
   readonly publicKey: string;
 }

@@ -195,6 +195,7 @@ export function convictionLine(situation: Situation): HeadlineLine | null {
       : undefined;
   const equivocation = proof ? equivocationIn(proof) : null;
   const excess = excessSentence(situation);
+  const outOfTurn = proof?.mine && liar?.isTold && liar.outOfTurn;
   const charge = equivocation ?? proof?.title ?? 'signatures prove the lie';
   return {
     topic: 'conviction',
@@ -202,9 +203,9 @@ export function convictionLine(situation: Situation): HeadlineLine | null {
     reason: sentences(
       equivocation !== null && 'That is equivocation.',
       excess,
-      proof?.mine && liar?.isTold && liar.outOfTurn,
+      outOfTurn,
       proof?.hasHelped && `${proof.mine ? 'Your replica' : 'The liar'} helped to prove it.`,
-      !excess && aftermathSentence(situation),
+      !excess && !outOfTurn && aftermathSentence(situation),
     ),
     tone: 'fail',
     why: whys.conviction,

@@ -7,6 +7,8 @@ import { leaderOf } from '#protocols/hotstuff/rules.ts';
 import { settingOf } from '#protocols/hotstuff/setting.ts';
 import { currentLeader } from '#protocols/hotstuff/state.ts';
 import { defaultRoomSwitches, type ProtocolName } from '#protocols/registry.ts';
+import { present } from '../../setup/present.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { roster } from '../fixtures/ids.ts';
 import { type LieFactory, ProgressCluster, range } from '../progress/cluster.ts';
 
@@ -34,7 +36,7 @@ function restingCluster(name: ProtocolName, nodes: number, switches: string[]) {
   /** The seat that must propose the next write. */
   const nextLeader = () => {
     const ahead = states().reduce((a, b) => (b.view > a.view ? b : a));
-    return ahead.setting.voters.indexOf(currentLeader(ahead)!);
+    return ahead.setting.voters.indexOf(present(currentLeader(ahead)));
   };
   /** The messages that were sent since the last call, by type. */
   const takeCounts = () => {
@@ -112,8 +114,14 @@ const partialCollector: LieFactory = () => (event, step) =>
 describe.each(['hotstuff', 'basichotstuff'] as const)('%s', (name) => {
   const rooms: [number, string[]][] = [
     [7, linear],
-    [7, [...linear, 'steady-leaders']],
-    [10, byReputation],
+    [7, byReputation],
+    ...bySuiteSize<[number, string[]][]>({
+      quick: [],
+      full: [
+        [7, [...linear, 'steady-leaders']],
+        [10, byReputation],
+      ],
+    }),
   ];
 
   test.each(rooms)('[C31, C32] f of %i in a row are dead or lie, with %j', (nodes, switches) => {
@@ -139,10 +147,11 @@ describe.each(['hotstuff', 'basichotstuff'] as const)('%s', (name) => {
     // A round trip takes a little more than the short timer.
     const delay = 0.21 * timing.electionTicksMin;
     for (const seat of cluster.seats) cluster.delay(seat, cluster.others(seat), delay);
-    const firstView = states()[0]!.view;
+    const firstView = present(states()[0]).view;
     const viewsGivenUp = new Set<number | undefined>();
-    cluster.onEnvelope = () => viewsGivenUp.add(states()[0]!.lastTimeout?.view);
-    while (states()[0]!.view < firstView + 12) expect(cluster.write(0)).toBeLessThan(Infinity);
+    cluster.onEnvelope = () => viewsGivenUp.add(present(states()[0]).lastTimeout?.view);
+    while (present(states()[0]).view < firstView + 12)
+      expect(cluster.write(0)).toBeLessThan(Infinity);
     viewsGivenUp.delete(undefined);
     expect(viewsGivenUp.size).toBeGreaterThan(0);
     expect(viewsGivenUp.size).toBeLessThan(4);
@@ -229,11 +238,11 @@ describe('[C34] leaders by reputation around a rest', () => {
 
   test('f liars keep the lead for three blocks each at most, whatever they propose and whose votes they count', () => {
     // Two honest seats lie between the liars, and a quorum may leave out three.
-    const liars = [0, 3, 6].map((seat) => setting.voters[seat]!);
+    const liars = [0, 3, 6].map((seat) => present(setting.voters[seat]));
     const signersAfter = (proposer: string) => {
       const seat = setting.voters.indexOf(proposer);
-      const omitted = range(4).map((place) => setting.voters[(seat + 1 + place) % 10]);
-      const honest = omitted.filter((id) => !liars.includes(id!)).slice(0, 3);
+      const omitted = range(4).map((place) => present(setting.voters[(seat + 1 + place) % 10]));
+      const honest = omitted.filter((id) => !liars.includes(id)).slice(0, 3);
       return setting.voters.filter((id) => !honest.includes(id));
     };
     // Each number chooses which of twelve blocks have commands.
@@ -242,7 +251,7 @@ describe('[C34] leaders by reputation around a rest', () => {
       const proposers = range(12).map((i) => {
         const signers = signersAfter(leaderOf(tip.view + 1, tip, setting));
         tip = childOf(tip, (choice & (1 << i)) !== 0, signers);
-        return tip.block!.proposer;
+        return present(tip.block).proposer;
       });
       const longestRun = (isPart: (id: string) => boolean) =>
         Math.max(

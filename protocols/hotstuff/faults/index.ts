@@ -10,6 +10,7 @@ import { type FirstVoteFields, hotStuffBehaviours, hotStuffLieCombos } from './b
 import { digestOf, voteBodies } from '../certificates.ts';
 import * as chainedRules from '../chained.ts';
 import { deepStates, replyMatchRules } from './deep-states.ts';
+import { hoardCertificates } from './hoarding.ts';
 import { ClusterInvariants } from './invariants.ts';
 import * as jolteonRules from '../jolteon.ts';
 import type { HotStuffNote } from '../events.ts';
@@ -84,6 +85,7 @@ function variantHarness(
       const block = v.safeParse(blockSchema, value);
       return block.success ? digestOf(block.output, setting) : null;
     },
+    hoardingLie: hoardCertificates,
     lieCombos: hotStuffLieCombos,
     // Each Byzantine replica can stall the view that it leads until that view times out.
     answerTimeoutsMax: (failed) => 5 + 6 * failed,

@@ -8,6 +8,7 @@ import { bugs } from './bugs.ts';
 import { pbftBehaviours, pbftLieCombos } from './byzantine.ts';
 import type { PbftNote } from '../events.ts';
 import { deepStates } from './deep-states.ts';
+import { hoardCertificates } from './hoarding.ts';
 import { ClusterInvariants } from './invariants.ts';
 import { scenarios } from './scenarios.ts';
 import { pbft } from '../protocol.ts';
@@ -39,6 +40,7 @@ export const pbftHarness = harnessOf(pbft, {
     ...featuredLieIds,
   ],
   defaultLies: { leader: pbftLie.twoWords, other: pbftLie.twoWords },
+  hoardingLie: hoardCertificates,
   lieCombos: pbftLieCombos,
   // Each Byzantine replica can stall the view that it leads until that view times out.
   answerTimeoutsMax: (failed) => 5 + 6 * failed,

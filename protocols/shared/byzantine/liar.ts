@@ -28,7 +28,7 @@ export interface Tampering<M, N> {
 
 /** The lie to run, its victims, and a listener for the messages that it changes. */
 export interface LieSetup<M, S, N> {
-  readonly kind: BehaviourKind<M, S, N>;
+  readonly kind: Pick<BehaviourKind<M, S, N>, 'begin' | 'altersInput'>;
   readonly behaviour: Behaviour;
   /** The lie's context without the state, which is the replica's own. */
   readonly context: Omit<LiarContext<M, S, N>, 'state'>;

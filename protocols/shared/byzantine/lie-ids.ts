@@ -20,6 +20,7 @@ export const genericLie = {
   signCopies: 'G21',
   sybilFlood: 'G22',
   unauthorizedAdmin: 'G23',
+  hoard: 'G24',
   mutate: 'MU1',
 } as const;
 

@@ -93,7 +93,12 @@ export interface LiarContext<M, S, N> {
 }
 
 /** Declared as methods, so that lies about specific messages can be assigned to lists of general lies. */
-interface LieMethods<M, N> {
+interface LieMethods<M, N, S = unknown> {
+  begin(
+    behaviour: Behaviour,
+    liar: LiarContext<M, S, N>,
+    draw: (question: string) => number,
+  ): Lie<M, N>;
   step(event: Event<M>): readonly Effect<M, N>[];
   lie(event: Event<M>, step: LieMethods<M, N>['step']): readonly Effect<M, N>[];
 }
@@ -103,6 +108,12 @@ interface LieMethods<M, N> {
  * returns the effects for the host.
  */
 export type Lie<M, N> = LieMethods<M, N>['lie'];
+
+/**
+ * Begins a lie that makes random choices. `draw` gives a 32-bit number that depends only on the run's seed and on
+ * `question`, so a script replays the lie.
+ */
+export type SeededLie<M, S, N> = LieMethods<M, N, S>['begin'];
 
 /** The part of a protocol that a lie attacks. The menu of lies has one group for each. */
 export type LieTarget =

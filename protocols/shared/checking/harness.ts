@@ -1,6 +1,6 @@
 /** What a protocol provides for tests: its checkers, its classic bugs, and the lies of its replicas. */
 import type * as v from 'valibot';
-import type { BehaviourKind } from './behaviour.ts';
+import type { BehaviourKind, SeededLie } from './behaviour.ts';
 import type { CauseRules } from './causes.ts';
 import type { Checker, DiskLookup, Violation } from './checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -90,6 +90,8 @@ export interface TestHarness<M, S, N> {
    * Absent: statements refer only to batches and texts.
    */
   digestOf?(value: unknown, state: Readonly<S>): string | null;
+  /** The lie that keeps certificates to itself (G24), if the protocol has one. It is on no menu. */
+  readonly hoardingLie?: SeededLie<M, S, N>;
   /** Lies that do more damage together: every liar uses all lies of one list. */
   readonly lieCombos: readonly (readonly string[])[];
   /** How many of `n` replicas may lie; 0 for a protocol that tolerates only crashes. */

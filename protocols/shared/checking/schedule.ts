@@ -86,7 +86,8 @@ export type PathFaults = Readonly<Record<keyof typeof pathFaultSchemas, number>>
  * - `retry`: the client repeats its unanswered requests now
  * - `heal`: all faults end permanently in the `core`, which must come to rest (I17, F26). With `writeEvery`, the clients
  *   take turns to write every so many ticks until the core has caught up; it needs to rest only then. With `isTangled`,
- *   machines outside may have any links to the core, and even lead it: then only the clients' answers count
+ *   machines outside may have any links to the core, and even lead it: then only the clients' answers count. With
+ *   `silencesLiars`, all liars fall silent once the core has come to rest, and it must answer and come to rest again
  */
 export const stepSchema = v.variant('type', [
   v.strictObject({ type: v.literal('request'), at, client: countSchema, command: commandSchema }),
@@ -236,6 +237,7 @@ export const stepSchema = v.variant('type', [
     core: machinesSchema,
     writeEvery: v.optional(v.pipe(countSchema, v.minValue(1))),
     isTangled: v.optional(v.boolean()),
+    silencesLiars: v.optional(v.boolean()),
   }),
 ]);
 export type ScriptStep = v.InferOutput<typeof stepSchema>;

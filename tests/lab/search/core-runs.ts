@@ -66,6 +66,25 @@ export function drawCoreRun(harness: AnyHarness, seed: number, isMain: boolean):
   return { ...run, liars: 'tolerated', tactics: [...new Set(['lease' as const, ...others])] };
 }
 
+/** Each of these tactics joins `hoard` in one of ten runs. */
+const besideHoard = ['sieve', 'haste', 'ambush', 'witness', 'echo', 'desert'] as const;
+
+/** A run with as many liars as tolerated, which keep certificates to themselves. Most such runs are small and quiet. */
+export function drawHoardingRun(harness: AnyHarness, seed: number): CoreRun {
+  const random = new SeededRandom(seed, 'hoarding');
+  const run = drawCoreRun(harness, seed, random.chance(100));
+  // One liar of four reaches most, in the fewest events.
+  const smallest = seatsForOneFault(harness.protocol.name as ProtocolName, run.switches);
+  const nodes = random.chance(700) ? smallest : run.nodes;
+  const tactics: TacticName[] = [
+    ...(random.chance(900) ? (['quiet'] as const) : []),
+    'hoard',
+    ...besideHoard.filter(() => random.chance(100)),
+  ];
+  const liars = harness.liarsTolerated(nodes, run.switches);
+  return { ...run, nodes, mode: 'liveness', liars, tactics };
+}
+
 function drawLargeSize(random: SeededRandom): number | null {
   if (random.chance(largeRunsPerMille.large)) return random.between(largeClusterMin, 25);
   return random.chance(largeRunsPerMille.medium) ? random.between(9, largeClusterMin - 1) : null;
@@ -73,11 +92,12 @@ function drawLargeSize(random: SeededRandom): number | null {
 
 /** The command that repeats `run`, and shrinks it if it fails. */
 export function commandOfCoreRun({ protocol }: AnyHarness, run: CoreRun): string {
-  const { nodes, seed, eventsMax, mode, pace, switches, tactics } = run;
+  const { nodes, seed, eventsMax, mode, pace, switches, tactics, liars } = run;
   const options = [
     `--protocol ${protocol.name} --nodes ${nodes} --seeds ${seed}`,
     `--events ${eventsMax} --mode ${mode} --pace ${pace}`,
     ...(switches.length > 0 ? [`--switches ${switches.join(',')}`] : []),
+    ...(liars === 'tolerated' ? [] : [`--liars ${liars}`]),
     ...(tactics === 'drawn' ? [] : [`--tactics ${tactics.join(',')}`]),
   ];
   return withNpmPrefix(`npm run synod -- simulate ${options.join(' ')}`);

@@ -3,12 +3,17 @@
 /** The protocols that most rooms run. Each has a search of its own. */
 export const mainProtocols = ['raft', 'pbft', 'hotstuff'] as const;
 
-/** The parts of the time that each search gets. The main protocols get as much as all other cores together. */
+/**
+ * The parts of the time that each search gets. The main protocols get as much as all other cores together. The searches
+ * in which liars keep certificates to themselves (`hoard`) come on top.
+ */
 const weights = {
   raft: 1,
   pbft: 1,
   hotstuff: 1,
   'other-cores': 3,
+  'pbft-hoard': 2,
+  'hotstuff-hoard': 1,
   rooms: 4,
   lessons: 3,
   printer: 1,
@@ -19,11 +24,14 @@ const weights = {
 export type SearchName = keyof typeof weights;
 export const searchNames = Object.keys(weights) as SearchName[];
 
-/** The words that `--only` takes: each search, and `cores` for four of them. */
+/** The words that `--only` takes: each search, and `cores` for those in cores. */
 export const searchChoices = ['cores', ...searchNames] as const;
 
-export const searchesOf = (choice: (typeof searchChoices)[number]): readonly SearchName[] =>
-  choice === 'cores' ? [...mainProtocols, 'other-cores'] : [choice];
+/** A protocol's name stands for all its searches. */
+export function searchesOf(choice: (typeof searchChoices)[number]): readonly SearchName[] {
+  if (choice === 'cores') return [...mainProtocols.flatMap(searchesOf), 'other-cores'];
+  return searchNames.filter((name) => name === choice || name === `${choice}-hoard`);
+}
 
 export interface SearchJob {
   readonly name: SearchName;
@@ -120,4 +128,4 @@ function goalLines(name: SearchName, goals: Tally['goals']): string[] {
 const format = (count: number): string => Math.round(count).toLocaleString('en');
 
 const row = (name: string, figures: readonly string[], work: string): string =>
-  `${name.padEnd(11)}${figures.map((figure) => figure.padStart(8)).join('')}  ${work}`.trimEnd();
+  `${name.padEnd(14)}${figures.map((figure) => figure.padStart(8)).join('')}  ${work}`.trimEnd();

@@ -10,7 +10,7 @@ export const searchCommand = () =>
   defineSubcommand('search', {
     summary: 'Looks for new faults with fresh seeds, for some minutes',
     details:
-      'Shares its time among the searches in cores, rooms, lessons, the printer, the banks and the judge, and prints how much each did. Raft, PBFT and HotStuff get half of the time of the cores; the report names their switches and deep states that no run reached. A failure is printed at once, with the command that repeats it. Ctrl-C ends it early, with the same report and the status 130.',
+      'Shares its time among the searches in cores, rooms, lessons, the printer, the banks and the judge, and prints how much each did. Raft, PBFT and HotStuff get as much time as the other cores; the report names their switches and deep states that no run reached. In pbft-hoard and hotstuff-hoard, liars keep certificates to themselves; --only pbft and --only hotstuff include these. A failure is printed at once, with the command that repeats it. Ctrl-C ends it early, with the same report and the status 130.',
     example: 'npm run lab -- search --minutes 15',
     exitStatus: {
       0: 'nothing was found',

@@ -7,10 +7,10 @@ import { switchesForSeats } from '#protocols/shared/contract/switches.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { parseSimulateArgs } from '../../cli/parse-command-line.ts';
-import { present } from '../../setup/present.ts';
+import { nonEmpty, present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
-import { drawCoreRun } from './core-runs.ts';
+import { drawCoreRun, drawHoardingRun } from './core-runs.ts';
 import { mainProtocols, searchesOf, searchNames, SearchSchedule } from './schedule.ts';
 import { runSearchJob } from './searches.ts';
 
@@ -32,18 +32,25 @@ test('the searches share time, not runs, and the report adds up their work and f
     schedule.add({ ...job, seconds, failure, counts: { events: 20 }, command: '' });
   }
   expect(schedule.report()).toEqual([
-    'search      seconds    runs  failed  work',
-    'printer         100     100       1  2,000 events',
-    'banks           100      10       0  200 events',
+    'search         seconds    runs  failed  work',
+    'printer            100     100       1  2,000 events',
+    'banks              100      10       0  200 events',
     '109 passed, 1 failed',
   ]);
 });
 
-test('Raft, PBFT and HotStuff together get half of the time of the cores', () => {
+test('Raft, PBFT and HotStuff together get as much time as the other cores, and hoarding liars get more', () => {
   const schedule = new SearchSchedule(searchesOf('cores'), 1);
-  const jobs = Array.from({ length: 60 }, () => schedule.next().name);
-  expect(mainProtocols.map((main) => jobs.filter((name) => name === main).length)).toEqual([
-    10, 10, 10,
+  const jobs = Array.from({ length: 90 }, () => schedule.next().name);
+  expect(
+    searchesOf('cores').map((one) => [one, jobs.filter((name) => name === one).length]),
+  ).toEqual([
+    ['raft', 10],
+    ['pbft', 10],
+    ['pbft-hoard', 20],
+    ['hotstuff', 10],
+    ['hotstuff-hoard', 10],
+    ['other-cores', 30],
   ]);
 });
 
@@ -74,6 +81,17 @@ test.each(mainProtocols)('%s mostly runs as in rooms, at every pace and in all s
   expect(new Set(runs.flatMap(({ switches }) => switches)).size).toBe(offered.length);
 });
 
+test.each(['pbft', 'hotstuff', 'basichotstuff', 'jolteon'] as const)(
+  'the hoarding liars of %s meet every switch, and come alone and in groups',
+  (name) => {
+    const harness = harnessOf(name);
+    const runs = Array.from({ length: 200 }, (_, seed) => drawHoardingRun(harness, seed));
+    for (const { name: on } of nonEmpty(harness.protocol.switches))
+      expect(new Set(runs.map(({ switches }) => switches.includes(on))).size, on).toBe(2);
+    expect(runs.map(({ liars }) => liars)).toEqual(expect.arrayContaining([1, 2]));
+  },
+);
+
 if (isFullSize) {
   test.each(searchNames)('a run of the search “%s” does some work', async (name) => {
     const { failure, counts } = await runSearchJob({ name, seed: 0 });
@@ -91,8 +109,15 @@ if (isFullSize) {
     },
   );
 
-  test.each([0, 1, 2, 3])('the command of run %i of Raft repeats it', async (seed) => {
-    const { command, counts } = await runSearchJob({ name: 'raft', seed });
+  test.each([
+    [0, 'raft'],
+    [1, 'raft'],
+    [2, 'raft'],
+    [3, 'raft'],
+    [1, 'pbft-hoard'],
+    [1, 'hotstuff-hoard'],
+  ] as const)('the command of run %i of the search “%s” repeats it', async (seed, name) => {
+    const { command, counts } = await runSearchJob({ name, seed });
     const args = present(command.split(' simulate ')[1]).split(' ');
     const { harness, plan } = await parseSimulateArgs(args);
     expect(runCampaign({ harness }, plan, () => undefined)).toMatchObject([counts]);

@@ -15,7 +15,7 @@ import { playFuzzSeed } from '../../room-simulation/fuzzer/play-plan.ts';
 import { lectureCommandOf, lecturePlanOf } from '../../room-simulation/lectures/lecture-plan.ts';
 import { playLecture } from '../../room-simulation/lectures/lecture.ts';
 import { present } from '../../setup/present.ts';
-import { commandOfCoreRun, drawCoreRun, goalsOfCoreRun } from './core-runs.ts';
+import { commandOfCoreRun, drawCoreRun, drawHoardingRun, goalsOfCoreRun } from './core-runs.ts';
 import {
   mainProtocols,
   type SearchJob,
@@ -46,6 +46,18 @@ function cores(name: ProtocolName, seed: number): SearchRun {
       const { violation, events, commits } = outcome;
       const goals = isMain ? goalsOfCoreRun(harness, run, outcome) : {};
       return { counts: { events, commits }, goals, failure: describe(violation) };
+    },
+  };
+}
+
+function hoarding(name: ProtocolName, seed: number): SearchRun {
+  const harness = harnessOf(name);
+  const run = drawHoardingRun(harness, seed);
+  return {
+    command: commandOfCoreRun(harness, run),
+    play() {
+      const { violation, events, commits } = runSeed({ harness }, run);
+      return { counts: { events, commits }, failure: describe(violation) };
     },
   };
 }
@@ -137,6 +149,9 @@ const searches: Readonly<Record<SearchName, (seed: number) => SearchRun>> = {
   pbft: (seed) => cores('pbft', seed),
   hotstuff: (seed) => cores('hotstuff', seed),
   'other-cores': (seed) => cores(inTurn(otherProtocols, seed), seed),
+  'pbft-hoard': (seed) => hoarding('pbft', seed),
+  'hotstuff-hoard': (seed) =>
+    hoarding(inTurn(['hotstuff', 'basichotstuff', 'jolteon'], seed), seed),
   rooms,
   lessons,
   printer,

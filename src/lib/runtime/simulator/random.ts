@@ -66,6 +66,9 @@ export class SeededRandom {
   }
 }
 
+/** A 32-bit unsigned integer that depends only on `seed` and `path`. */
+export const drawAt = (seed: number, path: string): number => hash(seed, path) >>> 0;
+
 /** How long {@link timeSeededRandom} keeps returning the same number. */
 const steadyTicks = 256;
 

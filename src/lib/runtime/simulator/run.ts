@@ -121,7 +121,8 @@ export function playbackOfSeed(
   const tactics = tacticsFor(harness, seedOptions);
   const swarm = swarmFor(harness, seedOptions, tactics);
   const { switches } = swarm.world;
-  const { liars, turns } = drawLiarPlan(harness, { seed, nodes, count, switches });
+  const isHoarding = tactics.includes('hoard');
+  const { liars, turns } = drawLiarPlan(harness, { seed, nodes, count, switches, isHoarding });
   const faultsMax = harness.faultsTolerated(nodes, switches);
   const mayLose = Math.max(0, faultsMax - liars.length);
   const names = enabledMessageNames(harness, switches);

@@ -134,7 +134,7 @@ export class Simulation {
       protocol.signed,
     );
     this.monitor = new InvariantMonitor(checker, harness, this.#createStepChecks());
-    this.liars = new SimulatedLiars(harness, options.lied, this.#meter);
+    this.liars = new SimulatedLiars(options, this.#meter);
     this.texts = new LongValueGenerator(world);
     this.writer = new SteadyWriter(this);
     this.network = new SimulatedNetwork(network, {

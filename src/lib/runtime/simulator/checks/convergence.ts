@@ -2,6 +2,7 @@
  * The liveness check (I17): once a subset of the machines (the core) is permanently healed, it must converge within a
  * time limit and stay converged.
  */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import type { Violation } from '#protocols/shared/checking/checker.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -49,9 +50,12 @@ export class ConvergenceCheck {
   #load: SimulatedLoad | null;
   /** The number of unrequested commands when the core first agreed within the `lastTimeouts`. */
   #unrequestedBefore: number | null = null;
+  /** Whether the liars have yet to fall silent, once the core has converged beside them. */
+  #isSilenceDue: boolean;
 
   constructor(simulation: Simulation, heal: Extract<ScriptStep, { type: 'heal' }>) {
-    const { core, writeEvery, isTangled } = heal;
+    const { core, writeEvery, isTangled, silencesLiars = false } = heal;
+    this.#isSilenceDue = silencesLiars;
     this.#simulation = simulation;
     this.#core = core;
     this.#load = writeEvery === undefined ? null : new SimulatedLoad(simulation, writeEvery);
@@ -78,12 +82,26 @@ export class ConvergenceCheck {
     }
     const { leader, missing } = this.#check();
     if (missing !== null) this.#rest = null;
-    else if (this.#isKeptBusy()) return this.#sameState() ?? 'reached';
+    else if (this.#isKeptBusy()) return this.#onConverged();
     else if (this.#rest?.leader !== leader) this.#rest = { leader, since: now };
-    else if (now >= this.#rest.since + this.#ticks(stableTimeouts))
-      return this.#sameState() ?? 'reached';
+    else if (now >= this.#rest.since + this.#ticks(stableTimeouts)) return this.#onConverged();
     if (now < this.#deadline) return 'waiting';
     return { id: 'I17', text: missing ?? 'leaders come and go although nothing is wrong' };
+  }
+
+  #onConverged(): 'reached' | 'waiting' | Violation {
+    const violation = this.#sameState();
+    if (violation || !this.#isSilenceDue) return violation ?? 'reached';
+    // A liar that still votes may hide that it has left an honest replica unable to.
+    const { machines, liars, clients, queue } = this.#simulation;
+    const silence = { what: genericLie.silentToAll, to: null, with: [], when: null };
+    for (const { self } of machines) if (liars.has(self)) liars.turn(self, silence);
+    clients.ask(0, { op: 'put', key: 'silent', value: 'yes' });
+    this.#isSilenceDue = false;
+    this.#rest = null;
+    this.#unrequestedBefore = null;
+    this.#deadline = queue.now + this.#ticks(boundTimeouts);
+    return 'waiting';
   }
 
   #ticks(timeouts: number): Ticks {

@@ -153,7 +153,8 @@ export class HealingStepSource implements ScriptStepSource {
     if (isBusy)
       return [...steps, { type: 'heal', at, core, writeEvery: stretched(writeEvery, timing) }];
     const writes = convergence === 'quorum' ? this.#writes(writesAfter) : [];
-    return [...steps, { type: 'heal', at, core }, ...writes];
+    const silence = tactics.includes('hoard') && { silencesLiars: true };
+    return [...steps, { type: 'heal', at, core, ...silence }, ...writes];
   }
 
   #drawCore(all: readonly number[]): number[] {

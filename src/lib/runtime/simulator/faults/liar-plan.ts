@@ -2,6 +2,7 @@
  * Draws the liars of a run from its seed: who lies, how, to whom and from when, as steps that a script can replay. The
  * adversary also controls the network. With more liars than tolerated, this decides whether a fork happens.
  */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
@@ -23,6 +24,8 @@ const plotPerMille = 400;
 const plotBeyondPerMille = 800;
 /** If more liars collude than tolerated: the probability of a partition between their two groups of victims. */
 const apartPerMille = 700;
+/** The probability that liars who keep certificates to themselves tell no other lie. */
+const onlyHoardPerMille = 850;
 const latestTurn = 2_000;
 
 type PlannedLie = Pick<Behaviour, 'what' | 'to'> & { readonly at: number };
@@ -33,6 +36,8 @@ interface Counts {
   /** Number of liars; `tolerated`: a random number that the protocol tolerates. */
   readonly count: number | 'tolerated';
   readonly switches?: readonly string[];
+  /** Whether the liars keep certificates to themselves (G24), mostly in the place of other lies. */
+  readonly isHoarding?: boolean;
 }
 
 export const liesForRandomRuns = ({ behaviours }: AnyHarness): AnyHarness['behaviours'] =>
@@ -40,14 +45,19 @@ export const liesForRandomRuns = ({ behaviours }: AnyHarness): AnyHarness['behav
 
 export function drawLiarPlan(
   harness: AnyHarness,
-  { seed, nodes, count, switches }: Counts,
+  { seed, nodes, count, switches, isHoarding }: Counts,
 ): LiarPlan {
   const { lieCombos, liarsTolerated } = harness;
   const behaviours = liesForRandomRuns(harness);
   const random = new SeededRandom(seed, 'conspiracy');
   const all = Array.from({ length: nodes }, (_, i) => i);
-  // In half of the runs, the first leader is a liar.
-  const order = random.chance(500) ? [0, ...random.shuffle(all.slice(1))] : random.shuffle(all);
+  // In half of the runs, the first leader is a liar. A liar that hoards is mostly the second, which can spend a secret
+  // of the first view.
+  const [first, firstPerMille] = isHoarding ? [1, 700] : [0, 500];
+  const others = all.filter((machine) => machine !== first);
+  const order = random.chance(firstPerMille)
+    ? [first, ...random.shuffle(others)]
+    : random.shuffle(all);
   const most = liarsTolerated(nodes, switches);
   const liars = order.slice(0, count === 'tolerated' ? random.between(0, most) : count);
   const honest = order.slice(liars.length);
@@ -77,6 +87,18 @@ export function drawLiarPlan(
   if (combo && isBeyond && random.chance(apartPerMille)) {
     const to = honest.filter((machine) => !agreed.to.includes(machine));
     turns.push({ type: 'cut', at: agreed.at, from: agreed.to, to, bothWays: true });
+  }
+  if (isHoarding) {
+    if (random.chance(onlyHoardPerMille)) turns.length = 0;
+    // While these victims are cut off, every quorum needs a liar. Mostly they are the last to lead.
+    const spare = nodes - harness.protocol.quorum(nodes, switches);
+    const preferred = random.chance(700)
+      ? honest.toSorted((a, b) => b - a)
+      : random.shuffle(honest);
+    const to = preferred.slice(0, Math.max(1, spare - liars.length + 1));
+    turns.unshift(
+      ...liars.map((machine) => turnOf(machine, { at: 0, what: genericLie.hoard, to })),
+    );
   }
   return { liars, turns: turns.sort((a, b) => a.at - b.at) };
 }

@@ -1,9 +1,16 @@
 /** The lying machines and their behaviours, which survive restarts. */
-import { withLie, countChanges, type Tampering } from '#protocols/shared/byzantine/liar.ts';
+import {
+  withLie,
+  countChanges,
+  type LieSetup,
+  type Tampering,
+} from '#protocols/shared/byzantine/liar.ts';
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import type { Behaviour, LiarContext } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
+import { drawAt } from '../random.ts';
 import type { WorkMeter } from '../scripts/work-meter.ts';
 
 type AnyReplica = Replica<unknown, unknown, unknown>;
@@ -11,6 +18,12 @@ type Tools = Omit<LiarContext<unknown, unknown, unknown>, 'state'>;
 
 /** Gets each lie of `self`, with the id of its kind. */
 export type LieListener = (self: ReplicaId, what: string, lie: Tampering<unknown, unknown>) => void;
+
+interface LiarOptions {
+  readonly harness: AnyHarness;
+  readonly world: { readonly seed: number };
+  readonly lied?: LieListener;
+}
 
 interface Incarnation {
   readonly honest: AnyReplica;
@@ -23,12 +36,14 @@ export class SimulatedLiars {
   /** For each behaviour that had an effect: how many messages it changed, added or withheld, counted per receiver. */
   readonly lies: Record<string, number> = {};
   readonly #harness: AnyHarness;
+  readonly #seed: number;
   readonly #behaviours = new Map<ReplicaId, Behaviour[]>();
   readonly #incarnations = new Map<ReplicaId, Incarnation>();
   readonly #lied: LieListener | undefined;
   readonly #meter: WorkMeter | null;
 
-  constructor(harness: AnyHarness, lied?: LieListener, meter: WorkMeter | null = null) {
+  constructor({ harness, world, lied }: LiarOptions, meter: WorkMeter | null) {
+    this.#seed = world.seed;
     this.#meter = meter;
     this.#lied = lied;
     this.#harness = harness;
@@ -73,9 +88,17 @@ export class SimulatedLiars {
     };
   }
 
+  #kindOf(what: string): LieSetup<unknown, unknown, unknown>['kind'] | undefined {
+    const { behaviours, hoardingLie } = this.#harness;
+    if (what !== genericLie.hoard || !hoardingLie) return behaviours.find(({ id }) => id === what);
+    const draw = (question: string): number => drawAt(this.#seed, `hoard/${question}`);
+    return { begin: (behaviour, liar) => hoardingLie(behaviour, liar, draw) };
+  }
+
   #wrap(incarnation: Incarnation, behaviour: Behaviour): void {
-    const { behaviours, protocol } = this.#harness;
-    const kind = behaviours.find(({ id }) => id === behaviour.what);
+    const { protocol } = this.#harness;
+    const { what } = behaviour;
+    const kind = this.#kindOf(what);
     if (!kind) return;
     const liar = withLie(incarnation.current, {
       kind,
@@ -83,9 +106,9 @@ export class SimulatedLiars {
       context: incarnation.tools,
       viewOf: (state) => protocol.summarize(state).term,
       onTamper: (lie) => {
-        this.#lied?.(incarnation.tools.self, kind.id, lie);
+        this.#lied?.(incarnation.tools.self, what, lie);
         const changes = countChanges(lie);
-        if (changes > 0) this.lies[kind.id] = (this.lies[kind.id] ?? 0) + changes;
+        if (changes > 0) this.lies[what] = (this.lies[what] ?? 0) + changes;
       },
     });
     incarnation.current = this.#meter?.overLie(liar) ?? liar;

@@ -1,4 +1,5 @@
 /** Tactics that direct the liars. */
+import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { liesForRandomRuns } from '../liar-plan.ts';
 import type { TacticContext } from './tactic-context.ts';
 
@@ -18,5 +19,17 @@ export function changingLiesTactic(context: TacticContext): void {
       }
     }
     return at;
+  });
+}
+
+/** Cuts off the victims of the liars that keep certificates to themselves, each time for a few view changes. */
+export function isolateVictimsTactic(context: TacticContext): void {
+  const { random, timeout, machines, simulation } = context;
+  context.repeat(timeout / 2, (at) => {
+    const lies = machines.flatMap((machine) => simulation.liars.of(simulation.idOf(machine)));
+    const end = at + random.between(2 * timeout, 8 * timeout);
+    for (const victim of lies.find(({ what }) => what === genericLie.hoard)?.to ?? [])
+      context.separate(victim, context.othersThan(victim), at, end);
+    return end + timeout;
   });
 }

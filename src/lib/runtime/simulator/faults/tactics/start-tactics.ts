@@ -16,7 +16,7 @@ import {
 } from './elections.ts';
 import { TacticContext } from './tactic-context.ts';
 import { leaseTactic } from './leases.ts';
-import { changingLiesTactic } from './lies.ts';
+import { changingLiesTactic, isolateVictimsTactic } from './lies.ts';
 import {
   longIsolationTactic,
   slowLinksTactic,
@@ -40,6 +40,7 @@ const tacticFunctions: Partial<Record<TacticName, (context: TacticContext) => vo
   mimic: resendOldRepliesTactic,
   visit: requestAfterElectionTactic,
   versatile: changingLiesTactic,
+  hoard: isolateVictimsTactic,
   churn: electionChurnTactic,
   blackout: powerLossTactic,
   ambush: failAfterSendTactic,

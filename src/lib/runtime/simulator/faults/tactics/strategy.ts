@@ -41,9 +41,10 @@ const shares = {
 /** Tactics that stress timestamps. An unordered protocol uses each in half of its runs; others only on request. */
 const forStamps = ['clocks', 'disks', 'collide'] as const;
 
-export type TacticName = keyof typeof shares | (typeof forStamps)[number];
+/** No seed draws `hoard`, so older seeds keep their runs. */
+export type TacticName = keyof typeof shares | (typeof forStamps)[number] | 'hoard';
 const withShares = Object.keys(shares) as (keyof typeof shares)[];
-export const tacticNames: readonly TacticName[] = [...withShares, ...forStamps];
+export const tacticNames: readonly TacticName[] = [...withShares, ...forStamps, 'hoard'];
 
 /** Tactics that find much more together than each does alone. Each combination also has `quiet`. */
 const combinations: readonly (readonly TacticName[])[] = [
@@ -117,6 +118,8 @@ function isUseful(tactic: TacticName, { harness, switches, isHealed }: Run): boo
       return protocol.readModes(switches).includes('lease');
     case 'witness':
       return protocol.signed && proposalMessageNames.length > 0;
+    case 'hoard':
+      return harness.hoardingLie !== undefined;
     case 'visit':
     case 'collide':
       return !protocol.instances;
@@ -133,9 +136,12 @@ export function withTactics(drawn: SwarmConfig, tactics: readonly TacticName[]):
   if (tactics.includes('quiet')) swarm = quiet(swarm);
   if (tactics.includes('reshuffle')) swarm = reshuffled(swarm);
   // Send fewer client requests, so that these runs spend their event budget on elections and votes.
-  if (tactics.includes('visit') || tactics.includes('witness')) {
+  if (tactics.some((tactic) => ['visit', 'witness', 'hoard'].includes(tactic))) {
     swarm = { ...swarm, requestEvery: 150 + swarm.requestEvery };
   }
+  // Blind faults mostly end a view before the liar has a secret, so most of these runs have none.
+  if (tactics.includes('hoard') && new SeededRandom(swarm.world.seed, 'hoard').chance(600))
+    swarm = faultKinds.reduce(withoutFaultKind, swarm);
   if (tactics.includes('exile')) swarm = withManySnapshots(swarm);
   if (tactics.includes('lease')) swarm = withoutFaultKind(withoutFaultKind(swarm, 'drift'), 'jump');
   return swarm;

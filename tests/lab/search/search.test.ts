@@ -1,5 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { runCampaign } from '#runtime/simulator/campaign.ts';
+import { runSeed } from '#runtime/simulator/run.ts';
+import { createReplica } from '#protocols/pbft/replica.ts';
+import * as pbftRules from '#protocols/pbft/rules.ts';
+import { checkpointSetting } from '#protocols/shared/slots/setting.ts';
 import { Service } from '#protocols/shared/contract/service/service.ts';
 import { largeClusterMin } from '#protocols/pbft/setting.ts';
 import { defaultSwitchChoice } from '#protocols/registry.ts';
@@ -10,6 +14,7 @@ import { parseSimulateArgs } from '../../cli/parse-command-line.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { expectSafeRuns } from '../../runtime/simulator/checked-runs.ts';
 import { drawCoreRun, drawHoardingRun } from './core-runs.ts';
 import { mainProtocols, searchesOf, searchNames, SearchSchedule } from './schedule.ts';
 import { runSearchJob } from './searches.ts';
@@ -89,6 +94,32 @@ test.each(['pbft', 'hotstuff', 'basichotstuff', 'jolteon'] as const)(
     for (const { name: on } of nonEmpty(harness.protocol.switches))
       expect(new Set(runs.map(({ switches }) => switches.includes(on))).size, on).toBe(2);
     expect(runs.map(({ liars }) => liars)).toEqual(expect.arrayContaining([1, 2]));
+  },
+);
+
+/** The two halts of PBFT: the rules without their mend, and a seed from which the search soon meets the halt. */
+const halts: [id: string, firstSeed: number, unmended: Partial<pbftRules.Rules>][] = [
+  [
+    'A1',
+    918_461_041,
+    {
+      contradictsDecision: ({ view, digest }, decided) =>
+        decided.view <= view && decided.digest !== digest,
+    },
+  ],
+  ['I17', 2_061, { isBatchSurelyKept: () => true }],
+];
+
+test.each(halts)(
+  '[%s] hoarding liars halt PBFT without its mend, and not with it',
+  (id, firstSeed, unmended) => {
+    const harness = harnessOf('pbft');
+    const create: typeof harness.create = (context, snapshots) =>
+      createReplica(context, { ...pbftRules, ...unmended }, checkpointSetting(snapshots));
+    const bug = { name: 'unmended', title: 'A mend is missing.', create };
+    const runs = Array.from({ length: 200 }, (_, i) => drawHoardingRun(harness, firstSeed + i));
+    const halted = present(runs.find((run) => runSeed({ harness, bug }, run).violation?.id === id));
+    expectSafeRuns(harness, [halted]);
   },
 );
 

@@ -122,4 +122,16 @@ describe.each([
       await startNextEpoch(room);
       await expectStored(room, room.people, { ...store, pending: 'cake' });
     }));
+
+  test('HotStuff commits again once a quorum is back', () =>
+    anHourLater(async (room) => {
+      shiftProtocolVersion('hotstuff', shift);
+      const path = '0.6.0/hotstuff-seats.json';
+      const { store } = expectedOf<ExpectedRoom>(path);
+      await expectSeat(room, path, 0);
+      const ben = await expectSeat(room, path, 1);
+      await reopen(room, present(readJsonFixture<StoredBrowser[]>(path)[2]));
+      await expectStored(room, room.people, store);
+      await storeValue(room, ben, 'after', 'upgrade');
+    }));
 });

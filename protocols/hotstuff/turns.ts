@@ -24,7 +24,7 @@ export function leadersInARow(switches: readonly string[], chain: CommitRule): n
  * meanwhile (C25). With leaders by reputation, this holds until the absent ones are skipped.
  */
 export function outageWaitTicks(
-  { voters, failedVoters, timing, switches }: Outage,
+  { voters, failedVoters, timing, switches, isStrained }: Outage,
   chain: CommitRule,
 ): Ticks {
   const rotation = leaderRotationOf(switches);
@@ -45,9 +45,9 @@ export function outageWaitTicks(
     }
     return timeouts;
   };
-  // The collector of a view's timeouts may be absent too (C31).
+  // The collector of a view's timeouts may be absent too (C31). Strain brings back Diem's timer (C33).
   const failedViewTicks =
-    pacemakerOf(switches) === 'linear'
+    pacemakerOf(switches) === 'linear' && !isStrained
       ? linearWaitTicks('leader', timing) + linearWaitTicks('collector', timing)
       : timing.electionTicksMax;
   return Math.max(...isLeaderAbsent.map((_, view) => countTimeoutsFrom(view))) * failedViewTicks;

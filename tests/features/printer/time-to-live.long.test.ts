@@ -54,6 +54,12 @@ test.each(settings.filter(([name]) => protocolNamed(name).outageDelayTicks))(
   },
 );
 
+test('the linear view change does not shorten T, because a false suspicion brings back the long timer', () => {
+  expect(ttlOf('hotstuff', 7, 'wifi', ['linear-view-change'])).toEqual(
+    ttlOf('hotstuff', 7, 'wifi'),
+  );
+});
+
 test('the longest T fits into the text of a lock', () => {
   const slowest = { tripMs: roundTripMsMax };
   const all = settings.map(([name, on]) => ttlOf(name, limits.votersMax, slowest, [...on]).full);

@@ -11,6 +11,8 @@ export interface Outage {
   readonly leader: ReplicaId | null;
   readonly timing: Timing;
   readonly switches: readonly string[];
+  /** Whether the cluster may also be busy or its links slow, so that timers which adapt are at their longest. */
+  readonly isStrained?: boolean;
 }
 
 /** Counts the consecutive absent voters from `first` on, wrapping around at the end of the roster. */

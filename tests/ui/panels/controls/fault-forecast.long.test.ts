@@ -68,6 +68,17 @@ test('the forecast of HotStuff holds with steady leaders, and is an upper bound 
   expect(longest).toBeLessThanOrEqual(forecast + slack);
 });
 
+test.each(['hotstuff', 'basichotstuff'] as const)(
+  'with the linear view change, the forecast of %s is shorter, and still an upper bound',
+  (name) => {
+    for (const gone of [[0], [1, 0], [3, 0]]) {
+      const { forecast, longest } = crash(name, gone, ['linear-view-change']);
+      expect(longest).toBeLessThanOrEqual(forecast + slack);
+      expect(forecast).toBeLessThan(crash(name, gone).forecast);
+    }
+  },
+);
+
 test('where leaders are elected, only the crash of the leader makes commands wait', () => {
   const outage = { self: r(0), summary: null, voters: roster(3), present: roster(3) };
   const genesis = { protocol: 'raft', profile: 'wifi', switches: [] as string[] } as const;

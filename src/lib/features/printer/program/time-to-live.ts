@@ -56,6 +56,6 @@ const silenceOf = ({ clientRetryTicks, flightTicks }: Timing): Ticks =>
 function worstOutagesOf({ voters, timing, switches }: Cluster, down: number): Outage[] {
   return [1, 2, 3].map((step) => {
     const failedVoters = new Set(voters.filter((_, place) => place % step === 0).slice(0, down));
-    return { voters, failedVoters, leader: voters[0] ?? null, timing, switches };
+    return { voters, failedVoters, leader: voters[0] ?? null, timing, switches, isStrained: true };
   });
 }

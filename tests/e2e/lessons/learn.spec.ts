@@ -82,7 +82,7 @@ test('a chapter leads to its protocol, and that page to its scenarios and to a l
   await page.getByRole('radio', { name: 'The primary is down' }).click();
   await expect(steps.filter({ hasText: 'NEW-VIEW' })).not.toHaveCount(0);
   await expect(page.getByText('isPrepared')).toBeVisible();
-  await page.getByRole('button', { name: 'All 29 rules' }).click();
+  await page.getByRole('button', { name: 'All 31 rules' }).click();
   await expect(page.getByText('P22', { exact: true })).toBeVisible();
   await expect(page.getByRole('link', { name: 'QBFT in Besu' })).toHaveAttribute('href', /^https:/);
 

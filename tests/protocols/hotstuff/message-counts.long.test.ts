@@ -96,7 +96,7 @@ test.each([
   ['Jolteon', jolteonHarness, jolteonGuide],
   ['basic', basicHotStuffHarness, basicHotStuffGuide],
 ] as const)(
-  '[C21] %s: a failed view costs (n-1)² timeouts, as its page says',
+  '[C21] %s: with Diem’s pacemaker, a failed view costs (n-1)² timeouts, as its page says',
   (_name, harness, guide) => {
     const n = 13;
     const cluster = new HotStuffTestCluster(n, { harness, checkers: 'off' });
@@ -108,7 +108,7 @@ test.each([
     );
     const timeoutsPerView = views.length / new Set(views).size;
     expect(timeoutsPerView).toBe((n - 1) ** 2);
-    expect(guide.usesRemark).toContain('the same view change');
+    expect(guide.usesRemark).toMatch(/timeout (goes )?to all/);
     expect(guide.usesRemark).toContain(`${timeoutsPerView} messages among ${n} replicas`);
   },
 );

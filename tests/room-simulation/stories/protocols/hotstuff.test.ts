@@ -138,6 +138,7 @@ describe('leaders by reputation', () => {
     return [epoch, ...switches];
   };
   const seven = { people: plainDevices(2), bots: 5 };
+  const linear = 'linear-view-change';
 
   test('the lobby turns them on when the eighth comes, unless the facilitator chooses otherwise', () =>
     inLobby(async (room, [, ben]) => {
@@ -164,11 +165,11 @@ describe('leaders by reputation', () => {
   ])('they %s', (_, switches, small, large) =>
     inRoom(
       async (room, [, ben]) => {
-        expect(rulesOn(ben)).toEqual([1, ...small]);
+        expect(rulesOn(ben)).toEqual([1, linear, ...small]);
         void room.facilitatorActions.changeCluster({ size: 8 });
-        await expectOnScreens(room, [ben], rulesOn, [2, ...large]);
+        await expectOnScreens(room, [ben], rulesOn, [2, linear, ...large]);
         void room.facilitatorActions.changeCluster({ size: 7 });
-        await expectOnScreens(room, [ben], rulesOn, [3, ...small]);
+        await expectOnScreens(room, [ben], rulesOn, [3, linear, ...small]);
       },
       { ...hotstuff, ...seven, switches },
     ),
@@ -178,7 +179,7 @@ describe('leaders by reputation', () => {
     inRoom(async (room, [, ben]) => {
       const { facilitatorActions } = room;
       void facilitatorActions.changeCluster({ ...hotstuff, size: 8 });
-      await expectOnScreens(room, [ben], rulesOn, [2, 'reputation']);
+      await expectOnScreens(room, [ben], rulesOn, [2, linear, 'reputation']);
       await storeValue(room, ben, 'x', '1');
       await startLying(room, ben, { what: 'HB1' });
       await expectText(room, () => forensicsOn(ben).liar?.waitsFor ?? '', 'only fast voters');

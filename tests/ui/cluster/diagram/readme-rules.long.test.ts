@@ -51,5 +51,5 @@ test('a form gets only the rules that hold for it, and none that is not built', 
   };
   expect(await idsOf('hotstuff')).not.toContain('C10');
   expect(await idsOf('jolteon')).not.toContain('C6');
-  expect(await idsOf('pbft')).toHaveLength(29);
+  expect(await idsOf('pbft')).toHaveLength(31);
 });

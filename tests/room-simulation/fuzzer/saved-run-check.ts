@@ -20,6 +20,8 @@ interface Sample {
   readonly removed: number;
   /** The wall-clock time of its first drawing. */
   readonly at: number;
+  /** How long a stalled page may have delayed that drawing, in ms. */
+  readonly lateMs: number;
 }
 
 export function verdictOf({ header, seats, convictions, isForked }: StagePicture): string {
@@ -47,11 +49,13 @@ export class SavedRunCheck {
     const { view, screen } = this.#room.founder;
     if (!screen || !view?.seats.length || view === this.#view) return;
     this.#view = view;
-    const { code, id, clock, moderation } = screen.session;
+    const { code, id, clock, moderation, lag } = screen.session;
     const seen = { owner: code + id, verdict: verdictOf(view) };
     const last = this.#samples.at(-1);
     if (last?.owner === seen.owner && last.verdict === seen.verdict) return;
-    this.#samples.push({ ...seen, removed: moderation.rules.removed.size, at: clock.wallClock() });
+    const lateMs = Math.min(lag()?.pageLagMs ?? 0, apartMsMax);
+    const removed = moderation.rules.removed.size;
+    this.#samples.push({ ...seen, removed, at: clock.wallClock(), lateMs });
   }
 
   /** Returns how many verdicts it has compared. */
@@ -67,7 +71,8 @@ export class SavedRunCheck {
     const unread = events.find(({ text }) => text.includes('cannot read'));
     if (unread) throw new RoomFailure('saved run', unread.text);
     const compared = samples.filter(({ owner, removed, at, verdict }, i) => {
-      if (samples[i + 1]?.at - at < redrawMs) return false;
+      const next = samples.at(i + 1);
+      if (next && next.at - at < redrawMs + next.lateMs) return false;
       const isKept = at > zeroAt && !gaps.some(([from, to]) => from < at && at < to);
       const isWhole = removed === session.moderation.rules.removed.size;
       const lacksProof = omitted.includes('proofs') && verdict.includes('"convicted"');

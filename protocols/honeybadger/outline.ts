@@ -39,6 +39,7 @@ const repairMessageTexts: Readonly<Record<string, string>> = {
 const terms: Terms = {
   ...crashTerms,
   ...byzantineTerms,
+  fixedWordsText: 'HoneyBadger encrypts each proposal, so you cannot type another word into it.',
   roles: { ...crashTerms.roles, follower: 'replica' },
   era: 'slot',
   eras: 'slots',

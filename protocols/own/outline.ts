@@ -29,7 +29,7 @@ export const ownOutline: ProtocolOutline<OwnMessage, OwnState, OwnNote> = {
   title: 'Your own Raft',
   tagline: 'Each replica runs its own file',
   whenToChoose: 'For people who have written Raft. It does what they wrote.',
-  terms: crashTerms,
+  terms: { ...crashTerms, heartbeatMessage: 'Append' },
   version: 2,
   message: ownMessageSchema,
   clientMessage: clientRequestSchema,

@@ -23,6 +23,7 @@ export const raftOutline: BuiltInOutline<RaftMessage, RaftState, RaftNote> = {
     'For replicas that crash, sleep or are cut off. All are trusted: one liar can break it.',
   terms: {
     ...crashTerms,
+    heartbeatMessage: 'AppendEntries',
     describeMessage: ({ name, shape, heavy }) =>
       ({
         PreVote: 'asks if you would vote',

@@ -25,6 +25,7 @@ const layers = [
   ['src/lib/runtime/budget/'],
   ['src/lib/runtime/sandbox/'],
   ['src/lib/runtime/lie/'],
+  ['src/lib/runtime/desk/'],
   ['src/lib/runtime/simulator/'],
   ['src/lib/runtime/platform/'],
   ['src/lib/runtime/hall/'],

@@ -29,11 +29,15 @@ export const lieCharactersMax = 20_000;
 /** The maximum length of each of a lie's two words. */
 export const lieWordCharactersMax = 40;
 
-const wordSchema = v.pipe(valueField.schema, v.minLength(1), v.maxLength(lieWordCharactersMax));
+export const lieWordSchema = v.pipe(
+  valueField.schema,
+  v.minLength(1),
+  v.maxLength(lieWordCharactersMax),
+);
 
 /** Two different values for `lunch`. The replicas in `to` are told the second, and all others the first. */
 export const lieWordsSchema = v.pipe(
-  v.strictTuple([wordSchema, wordSchema]),
+  v.strictTuple([lieWordSchema, lieWordSchema]),
   v.check(([first, second]) => first !== second, 'The two words must differ.'),
 );
 export type LieWords = v.InferOutput<typeof lieWordsSchema>;

@@ -10,6 +10,7 @@ import {
   replicaIdSchema,
 } from '#protocols/shared/contract/service/client.ts';
 import { behaviourSchema } from './behaviour.ts';
+import { deskActSchemaOf } from './desk-act.ts';
 import { clockSchema } from '#protocols/shared/contract/device-clock.ts';
 import { diskFaultSchema } from '#protocols/shared/contract/disk-fault.ts';
 import { bitSchema } from '#protocols/shared/contract/instances.ts';
@@ -82,6 +83,8 @@ export type PathFaults = Readonly<Record<keyof typeof pathFaultSchemas, number>>
  * - `hold`, `release`: in between, that packet does not arrive by itself
  * - `deliverAll`: during a freeze, packets that are not held arrive until the next step, and so do the answers
  * - `dropAll`: all packets between machines that are not held are lost
+ * - `desk`: the person at a machine acts at its message desk. While a desk holds a message, all clocks stand still and
+ *   other packets travel, for at most ten minutes; with `keepsClocks`, that desk stops no clock
  * - `ring`: a running timer of the machine expires now
  * - `retry`: the client repeats its unanswered requests now
  * - `heal`: all faults end permanently in the `core`, which must come to rest (I17, F26). With `writeEvery`, the clients
@@ -228,6 +231,13 @@ export const stepSchema = v.variant('type', [
     to: machineIndexSchema,
     where: v.record(v.string(), v.unknown()),
     fate: v.picklist(['deliver', 'drop']),
+  }),
+  v.strictObject({
+    type: v.literal('desk'),
+    at,
+    machine: machineIndexSchema,
+    act: deskActSchemaOf(machineIndexSchema),
+    keepsClocks: v.exactOptional(v.literal(true)),
   }),
   v.strictObject({ type: v.literal('ring'), at, machine: machineIndexSchema, timer: v.string() }),
   v.strictObject({ type: v.literal('retry'), at, client: countSchema }),

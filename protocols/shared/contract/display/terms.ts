@@ -102,6 +102,10 @@ export interface Terms {
   readonly dotLegend: readonly DotMeaning[];
   /** The legend's text for each role; `null` for a role that the protocol does not have. */
   readonly roleLegend: Readonly<Record<'leader' | 'candidate' | 'follower', string | null>>;
+  /** The name of the message that is a heartbeat when it has no payload. Absent if heartbeats have their own name. */
+  readonly heartbeatMessage?: string;
+  /** Says why a person cannot type another word into this protocol's proposals. Absent if they can. */
+  readonly fixedWordsText?: string;
   /** The timers with which a replica waits for a leader. The arc around its node shows them. */
   readonly leaderTimers: readonly string[];
   /** Describes a message to its receiver: `asks for your vote`. Without a description, screens show its name. */

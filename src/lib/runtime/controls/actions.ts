@@ -62,6 +62,9 @@ export function toLogCommand(command: ClientCommand): Command {
   return command.op === 'get' ? { op: 'get', key: command.key } : command;
 }
 
+/** A message desk that holds messages stops the clocks for at most this long, in ms. */
+export const clocksStoppedMsMax = 600_000;
+
 // Settings
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Envelopes of one protocol as bytes. Messages that the protocol's codec supports are binary, all others JSON. Without
- * a codec the whole envelope is JSON, which any debugger shows. Either way the schema checks what arrives. A failure is
+ * a codec, or if it asks for a receipt, the whole envelope is JSON. Either way the schema checks what arrives. A failure is
  * a value that is counted and shown, never an exception.
  *
  * | bytes | of a binary envelope |
@@ -40,6 +40,7 @@ export function envelopeSchema<M>(
     clock: v.pipe(v.array(integerSchema), v.maxLength(limits.votersMax)),
     steps: v.pipe(v.array(integerSchema), v.maxLength(limits.messagesPerEnvelopeMax)),
     messages: v.pipe(v.array(message), v.maxLength(limits.messagesPerEnvelopeMax)),
+    receipt: v.exactOptional(integerSchema),
   });
 }
 
@@ -55,7 +56,8 @@ export class EnvelopeCodec<M> {
   /** One envelope, or several if one would exceed what a receiver accepts. */
   encode(envelope: Envelope<M>): Uint8Array[] {
     const { messages } = envelope;
-    const plain = this.#codec ? write(this.#codec, envelope) : bytesOfJson(envelope);
+    const codec = envelope.receipt === undefined ? this.#codec : null;
+    const plain = codec ? write(codec, envelope) : bytesOfJson(envelope);
     const fits =
       plain.byteLength <= limits.messageBytesMax &&
       messages.length <= limits.messagesPerEnvelopeMax;

@@ -40,6 +40,8 @@ export interface Envelope<M> {
   /** For each message, the number of the step that sent it. Only screens use it, to draw its arrow. */
   readonly steps: readonly number[];
   readonly messages: readonly M[];
+  /** Set if a person has sent the one message by hand. The receiver answers with a receipt of this number. */
+  readonly receipt?: number;
 }
 
 export interface HostEnvironment<M, N> {

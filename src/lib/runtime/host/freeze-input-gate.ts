@@ -43,10 +43,20 @@ export class FreezeInputGate<M> {
 
   /** Delivers the held inputs with these `ids`, oldest first. Unknown ids are ignored. */
   pass(ids: readonly number[]): void {
-    const held = this.#held;
-    if (!held) return;
-    this.#held = held.filter(({ id }) => !ids.includes(id));
-    for (const { id, from, arrival } of held) if (ids.includes(id)) this.#deliver(from, arrival);
+    for (const { from, arrival } of this.drop(ids)) this.#deliver(from, arrival);
+  }
+
+  /** Removes the held inputs with these `ids`, and returns them. */
+  drop(ids: readonly number[]): readonly HeldInput<M>[] {
+    const held = this.#held ?? [];
+    this.#held &&= held.filter(({ id }) => !ids.includes(id));
+    return held.filter(({ id }) => ids.includes(id));
+  }
+
+  /** Holds a copy of each held input with one of these `ids`. */
+  repeat(ids: readonly number[]): void {
+    const chosen = this.#held?.filter(({ id }) => ids.includes(id)) ?? [];
+    for (const { from, arrival } of chosen) this.receive(from, arrival);
   }
 
   open(): void {

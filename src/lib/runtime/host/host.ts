@@ -35,6 +35,7 @@ import { MachineClock } from './machine-clock.ts';
 import type { ReplicaOutbox } from './outbox.ts';
 import { MessageSigner } from './crypto/message-signer.ts';
 import type { MaybePromise, Signer } from './crypto/signer.ts';
+import type { ReceiptWriter } from './receipts.ts';
 import { Timers, type RunningTimer } from './timers.ts';
 import type { TracedCause, TracedEffect } from './trace.ts';
 import { sendingStepAt } from './envelope-part.ts';
@@ -60,6 +61,8 @@ export interface ReplicaHostOptions {
   readonly onStatement: ((statement: Signed) => void) | null;
   /** Called before a message of a later Lamport interval is processed, so that the state can be reported first. */
   readonly intervalEnds?: () => void;
+  /** Answers the envelopes that ask for a receipt. */
+  readonly receipts?: Pick<ReceiptWriter, 'observe'>;
   /** Called after every turn, when the state includes all received messages; and when a message was dropped. */
   readonly turnEnded: (() => void) | null;
 }
@@ -216,6 +219,22 @@ export class ReplicaHost<M, S, N> {
     this.#run();
   }
 
+  get isPaused(): boolean {
+    return this.#time.isPaused;
+  }
+
+  /**
+   * Counts and traces a step in which a person sends signed messages past the core. The caller sends them.
+   * @returns an envelope of this step, for one message
+   */
+  stepEdit(sends: readonly Effect<M, N>[]): Omit<Envelope<M>, 'messages'> {
+    const effects = sends.filter((effect) => effect.type === 'send');
+    this.#clock.tick(++this.#events);
+    this.#trace({ type: 'edit' }, effects);
+    this.#reportStatements(effects.map(({ message }) => message));
+    return { ...this.#envelopeHead(), steps: [this.#events] };
+  }
+
   /** A late alarm shows one suspension only once (K13). A second `wake` would end promises that are still new. */
   #noticeStall(): void {
     const missed = this.#environment.takeMissedTicks?.() ?? 0;
@@ -279,14 +298,25 @@ export class ReplicaHost<M, S, N> {
   #stepEnvelope({ type, from, envelope }: Extract<ReplicaInput<M>, { envelope: unknown }>): void {
     if (this.#clock.isOfLaterInterval(envelope.lamport)) this.#options.intervalEnds?.();
     this.#clock.observe(from, envelope);
+    const { receipts } = this.#options;
     for (const [place, message] of envelope.messages.entries()) {
       const sentIn = [envelope.incarnation, sendingStepAt(envelope, place)] as const;
-      this.#step(
-        { type: type === 'envelope' ? 'receive' : type, from, message },
-        { type: 'receive', from, message, sentIn },
-      );
+      const event = { type: type === 'envelope' ? 'receive' : type, from, message } as const;
+      const cause = { type: 'receive', from, message, sentIn } as const;
+      if (envelope.receipt === undefined || !receipts) this.#step(event, cause);
+      else this.#stepWithReceipt(receipts, envelope.receipt, event, cause);
       this.#stepLoopback();
     }
+  }
+
+  /** A method of its own, because a closure in the loop above would slow every message. */
+  #stepWithReceipt(
+    receipts: Pick<ReceiptWriter, 'observe'>,
+    id: number,
+    event: Extract<Event<M>, { from: ReplicaId }>,
+    cause: TracedCause<M>,
+  ): void {
+    receipts.observe(event.from, id, () => this.#step(event, cause));
   }
 
   #stepLoopback(): void {
@@ -300,12 +330,17 @@ export class ReplicaHost<M, S, N> {
     }
   }
 
-  #step(event: Event<M>, cause: TracedCause<M>): void {
+  #step(event: Event<M>, cause: TracedCause<M>): readonly Effect<M, N>[] {
     const effects = this.#replica.step(event);
     this.#events++;
     this.#clock.tick(this.#events);
     const traced: TracedEffect<M, N>[] = [];
     for (const effect of effects) traced.push(this.#perform(effect));
+    this.#trace(cause, traced);
+    return effects;
+  }
+
+  #trace(cause: TracedCause<M>, effects: readonly TracedEffect<M, N>[]): void {
     this.#environment.trace?.({
       replica: this.#options.self,
       incarnation: this.#options.incarnation,
@@ -314,7 +349,7 @@ export class ReplicaHost<M, S, N> {
       lamport: this.#clock.lamport,
       clock: this.#clock.vector(),
       cause,
-      effects: traced,
+      effects,
     });
   }
 
@@ -374,15 +409,19 @@ export class ReplicaHost<M, S, N> {
     if (this.#halted) return;
     this.#loopback.push(...outbox.loopback);
     if (!outbox.hasOutgoing) return;
-    const { self, voters, cluster, incarnation, onStatement } = this.#options;
-    const { lamport } = this.#clock;
-    const head = { cluster, incarnation, lamport, clock: this.#clock.vector() };
-    const outgoing = outbox.outgoing(head);
-    for (const { envelope } of onStatement ? outgoing.messages : []) {
-      const own = ownStatementsIn(envelope.messages, self, voters);
-      own.forEach((statement) => onStatement?.(statement));
-    }
+    const outgoing = outbox.outgoing(this.#envelopeHead());
+    for (const { envelope } of outgoing.messages) this.#reportStatements(envelope.messages);
     this.#environment.send(outgoing);
+  }
+
+  #envelopeHead(): Omit<Envelope<M>, 'steps' | 'messages'> {
+    const { cluster, incarnation } = this.#options;
+    return { cluster, incarnation, lamport: this.#clock.lamport, clock: this.#clock.vector() };
+  }
+
+  #reportStatements(messages: readonly M[]): void {
+    const { self, voters, onStatement } = this.#options;
+    if (onStatement) for (const own of ownStatementsIn(messages, self, voters)) onStatement(own);
   }
 
   #halt(why: string): void {

@@ -20,13 +20,14 @@ import {
 import type { ReplicaInput, Envelope } from './environment.ts';
 import { isPromise, type MaybePromise, type Verifier } from './crypto/signer.ts';
 import { envelopePart } from './envelope-part.ts';
+import type { InputRefusal } from './receipts.ts';
 
 export interface InboundVerifierOptions<M> {
   /** Verifies signatures. It is `null` in a protocol without them, and messages are then delivered unchecked. */
   readonly verifier: Verifier | null;
   readonly deliver: (arrival: ReplicaInput<M>) => void;
-  /** A message of `from` was dropped; `why` is text for a person. */
-  readonly refused: (from: MemberId, why: string) => void;
+  /** This input of `from` was dropped. */
+  readonly refused: (from: MemberId, why: InputRefusal, arrival: ReplicaInput<M>) => void;
   /** Whether this message can still affect the replica. */
   readonly relevanceOf: (message: M) => MessageRelevance;
   /** Called with every accepted statement before the host gets it; `null` if there is no listener. */
@@ -55,8 +56,6 @@ interface SenderQueue<M> {
   signatures: number;
 }
 
-const badSignature = 'an invalid signature';
-
 export class InboundVerifier<M> {
   readonly #options: InboundVerifierOptions<M>;
   readonly #lanes = new Map<MemberId, SenderQueue<M>>();
@@ -81,7 +80,9 @@ export class InboundVerifier<M> {
   receive(from: MemberId, arrival: ReplicaInput<M>): void {
     const { verifier, deliver } = this.#options;
     if (!verifier) return deliver(arrival);
-    if (arrival.type === 'envelope') this.#classify(from, arrival);
+    // A receipt says what became of the message, so even a vote that is no longer needed is verified at once.
+    if (arrival.type === 'envelope' && arrival.envelope.receipt === undefined)
+      this.#classify(from, arrival);
     else this.#enqueue(from, arrival);
   }
 
@@ -126,7 +127,10 @@ export class InboundVerifier<M> {
         else this.#voteQueue.refused(from, countsFor);
       }
       if (isGood) this.#deliverVotes(from, envelope, votes, 'verified');
-      else this.#options.refused(from, badSignature);
+      else {
+        const places = votes.map(({ place }) => place);
+        this.#options.refused(from, 'signature', arrivalOf(from, envelope, places));
+      }
     };
     if (!isPromise(verdict)) return settle(verdict);
     this.#voting.set(from, (this.#voting.get(from) ?? 0) + votes.length);
@@ -168,7 +172,7 @@ export class InboundVerifier<M> {
     const full =
       lane.waiting.length >= limits.arrivalsVerifyingMax ||
       (lane.waiting.length > 0 && signatures > limits.signaturesVerifyingMax);
-    if (full) return this.#options.refused(from, 'too many signatures at once');
+    if (full) return this.#options.refused(from, 'overload', waiting.arrival);
     lane.signatures = signatures;
     lane.waiting.push(waiting);
   }
@@ -191,7 +195,7 @@ export class InboundVerifier<M> {
 
   #settle(from: MemberId, isGood: boolean, { arrival, claims }: PendingInput<M>): void {
     const { deliver, refused, onStatement } = this.#options;
-    if (!isGood) return refused(from, badSignature);
+    if (!isGood) return refused(from, 'signature', arrival);
     if (onStatement)
       for (const statement of this.#statementsIn(claims)) onStatement(statement, 'verified');
     deliver(arrival);

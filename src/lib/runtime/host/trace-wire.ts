@@ -91,6 +91,7 @@ export const wireCauseSchema = ({ terms }: Pick<Outline<unknown>, 'terms'>) =>
       silentTicks: integerSchema,
     }),
     v.strictObject({ type: v.literal('wake'), elapsedTicks: integerSchema }),
+    v.strictObject({ type: v.literal('edit') }),
     v.strictObject({
       type: v.literal('request'),
       requests: integerSchema,

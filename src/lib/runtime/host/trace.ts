@@ -32,7 +32,9 @@ export type TracedCause<M> =
   | { readonly type: 'wake'; readonly elapsedTicks: Ticks }
   | { readonly type: 'request'; readonly requests: readonly ClientMessage[] }
   | { readonly type: 'operate'; readonly operation: OperatorRequest }
-  | { readonly type: 'answer'; readonly answer: JobResult };
+  | { readonly type: 'answer'; readonly answer: JobResult }
+  /** A person has sent edited messages, which are the step's effects. The core took no part in it. */
+  | { readonly type: 'edit' };
 
 /** An effect of a step as the trace records it: with the chosen random timeout, and only a count of writes. */
 export type TracedEffect<M, N> =

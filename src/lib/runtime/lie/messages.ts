@@ -75,7 +75,7 @@ function withFalseSignatures(value: unknown): unknown {
 }
 
 /** A copy of `value`, with each outermost statement replaced. */
-function mapStatements(value: unknown, replace: (statement: Signed) => unknown): unknown {
+export function mapStatements(value: unknown, replace: (statement: Signed) => unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map((item) => mapStatements(item, replace));
   if (isSigned(value)) return replace(value);

@@ -6,14 +6,15 @@ import type { MessageRelevance } from '#protocols/shared/contract/protocol.ts';
 import type { DurableState, Replica, Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/signed.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
-import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Timing } from '#protocols/shared/contract/timing.ts';
+import type { Desk, DeskContext } from '#runtime/desk/desk.ts';
 import type { ReplicaInput, OutgoingMessages } from '#runtime/host/environment.ts';
 import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import { FaultyStorage } from '#runtime/host/faulty-storage.ts';
 import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
+import { ReceiptWriter, type Receipt, type ReceiptContext } from '#runtime/host/receipts.ts';
 import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
 import { recordsInKeyOrder } from '#runtime/host/storage.ts';
 import type { RunningTimer } from '#runtime/host/timers.ts';
@@ -42,7 +43,8 @@ export interface SimulatedMachineContext {
   readonly createService: () => Service;
   /** Creates a new replica with `service`. */
   readonly create: (service: Service) => Replica<unknown, unknown, unknown>;
-  readonly summarize: (state: Readonly<unknown>) => ReplicaSummary;
+  readonly protocol: ReceiptContext['protocol'];
+  readonly sendReceipt: (to: ReplicaId, receipt: Receipt) => void;
   readonly send: (outgoing: OutgoingMessages<unknown>) => void;
   readonly trace: ((event: TraceEvent<unknown, unknown>) => void) | null;
   /** The machine's signing and verifying tools; `null` in a protocol without signatures. */
@@ -52,7 +54,7 @@ export interface SimulatedMachineContext {
     readonly sybilSigner: (key: number) => Signer;
   } | null;
   /** Called when an incoming message is rejected. */
-  readonly refused: (from: MemberId, why: string) => void;
+  readonly refused: () => void;
   /** Whether a message can still affect its replica in this state. */
   readonly relevanceOf: (state: Readonly<unknown>, message: unknown) => MessageRelevance;
   /** Called with every statement that this machine signs or accepts, and again if its signature share is invalid. */
@@ -66,6 +68,9 @@ export interface SimulatedMachineContext {
   readonly onBack: () => void;
 }
 
+/** What a machine gives the desk of each incarnation. */
+export type DeskPorts = Pick<DeskContext, 'host' | 'signer' | 'deliver'>;
+
 interface Incarnation {
   readonly host: ReplicaHost<unknown, unknown, unknown>;
   readonly inbound: InboundVerifier<unknown>;
@@ -73,6 +78,8 @@ interface Incarnation {
   readonly replica: Replica<unknown, unknown, unknown>;
   readonly service: Service;
   readonly storage: FaultyStorage;
+  readonly receipts: ReceiptWriter;
+  desk: Desk | null;
 }
 
 export class SimulatedMachine {
@@ -90,6 +97,8 @@ export class SimulatedMachine {
   onStart: (() => void) | null = null;
   readonly #context: SimulatedMachineContext;
   #running: Incarnation | null = null;
+  #createDesk: ((ports: DeskPorts) => Desk) | null = null;
+  #areTimersStopped = false;
   #starts: number;
   #lateTicks: Ticks = 0;
   #deviceClock = accurateClock;
@@ -116,6 +125,30 @@ export class SimulatedMachine {
     return this.#running?.service ?? null;
   }
 
+  /** The message desk of the running replica; `null` unless {@link installDesk} was called. */
+  get desk(): Desk | null {
+    return this.#running?.desk ?? null;
+  }
+
+  /** Gives this incarnation and every later one a desk. */
+  installDesk(create: (ports: DeskPorts) => Desk): void {
+    this.#createDesk = create;
+    if (!this.#running) return;
+    const { host, inbound } = this.#running;
+    this.#running.desk = create({
+      host,
+      signer: this.#context.keys?.signer ?? null,
+      deliver: (from, envelope) => inbound.receive(from, { type: 'envelope', from, envelope }),
+    });
+  }
+
+  /** Stops or starts the replica's timers, also across a restart. Messages still reach it. */
+  setTimersStopped(areStopped: boolean): void {
+    this.#areTimersStopped = areStopped;
+    if (areStopped) this.#running?.host.freeze();
+    else this.#running?.host.unfreeze();
+  }
+
   start(): void {
     if (this.#running || this.lost) return;
     this.#context.onBack();
@@ -132,6 +165,14 @@ export class SimulatedMachine {
     const stallTicks = timing.electionTicksMin;
     const incarnation = ++this.#starts;
     const signer = keys?.signer ?? null;
+    const { protocol, queue, sendReceipt: send } = this.#context;
+    const receipts = new ReceiptWriter({
+      self,
+      protocol,
+      state: replica.state,
+      now: () => queue.now,
+      send,
+    });
     const host = new ReplicaHost(replica, environment, {
       self,
       voters: roster,
@@ -144,16 +185,24 @@ export class SimulatedMachine {
         answer: createKeyJobRunner(keys.verifier, (share) => onStatement?.(share, 'falseShare')),
       }),
       onStatement: onStatement && ((statement) => onStatement(statement, 'verified')),
+      receipts,
       turnEnded: () => inbound.turnEnded(),
     });
     const inbound = new InboundVerifier({
       verifier: keys?.verifier ?? null,
       deliver: (arrival) => host.receive(arrival),
-      refused,
+      refused: (from, why, arrival) => {
+        refused();
+        if (!('envelope' in arrival)) return;
+        receipts.refused(from, arrival.envelope, why);
+        this.desk?.onRefused(from, arrival.envelope);
+      },
       relevanceOf: (message) => relevanceOf(replica.state, message),
       onStatement,
     });
-    this.#running = { host, inbound, environment, replica, service, storage };
+    this.#running = { host, inbound, environment, replica, service, storage, receipts, desk: null };
+    if (this.#createDesk) this.installDesk(this.#createDesk);
+    if (this.#areTimersStopped) host.freeze();
     this.paused = false;
     host.setClockRate(this.#deviceClock.rate);
     storage.setFault(this.#diskFault);
@@ -164,14 +213,14 @@ export class SimulatedMachine {
 
   /** The disk as the incarnation of `replica` sees it. */
   #storageOf(replica: Incarnation['replica']): FaultyStorage {
-    const { disk, queue, summarize } = this.#context;
+    const { disk, queue, protocol } = this.#context;
     const after = (ticks: Ticks, run: () => void): void =>
       queue.after(ticks, () => {
         if (this.#running?.replica !== replica) return false;
         run();
         return true;
       });
-    return new FaultyStorage({ real: disk, after, log: () => summarize(replica.state) });
+    return new FaultyStorage({ real: disk, after, log: () => protocol.summarize(replica.state) });
   }
 
   crash(fate: PendingWriteOutcome): void {
@@ -190,13 +239,13 @@ export class SimulatedMachine {
   receive(from: MemberId, arrival: ReplicaInput<unknown>): boolean {
     if (!this.#running) return false;
     if (this.#lateTicks === 0) {
-      this.#running.inbound.receive(from, arrival);
+      take(this.#running, from, arrival);
       return true;
     }
     const running = this.#running;
     this.#context.queue.after(this.#lateTicks, () => {
       if (running !== this.#running) return false;
-      running.inbound.receive(from, arrival);
+      take(running, from, arrival);
       return true;
     });
     return false;
@@ -295,6 +344,17 @@ export class SimulatedMachine {
     clock.drift(queue.now, millionths);
     this.#running?.environment.clockChanged();
   }
+}
+
+function take(
+  { inbound, receipts, desk }: Incarnation,
+  from: MemberId,
+  arrival: ReplicaInput<unknown>,
+): void {
+  if (arrival.type !== 'envelope') return inbound.receive(from, arrival);
+  const envelope = receipts.admit(from, arrival.envelope);
+  if (desk) desk.incoming(from, envelope);
+  else inbound.receive(from, envelope === arrival.envelope ? arrival : { ...arrival, envelope });
 }
 
 export function replicaIdOfNumber(i: number): ReplicaId {

@@ -15,7 +15,8 @@ import { Service } from '#protocols/shared/contract/service/service.ts';
 import { clusterTiming, type Timing } from '#protocols/shared/contract/timing.ts';
 import { OverBudgetError } from '#runtime/budget/limits.ts';
 import { falseSharesAmong } from '#runtime/host/crypto/aggregation.ts';
-import type { OutgoingMessages } from '#runtime/host/environment.ts';
+import type { DeskDeed } from '#runtime/desk/desk.ts';
+import type { Envelope, OutgoingMessages } from '#runtime/host/environment.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { recordsInKeyOrder } from '#runtime/host/storage.ts';
 import { summarizeReplica } from '#runtime/host/replica-summary.ts';
@@ -25,6 +26,7 @@ import { SkewedClock } from './clock.ts';
 import { emptyFaultCounts } from './faults/counts.ts';
 import { WireEncodingCheck } from './checks/wire-encoding.ts';
 import { SimulatedDisk } from './disk.ts';
+import { SimulatedDesks } from './faults/desks.ts';
 import { injectScriptStep } from './faults/inject.ts';
 import { SimulatedLiars, type LieListener } from './faults/liars.ts';
 import { SimulatedMachine, replicaIdOfNumber } from './machine.ts';
@@ -62,6 +64,9 @@ export interface SimulationOptions {
     status: SignatureStatus | 'falseShare',
   ) => void;
   readonly lied?: LieListener;
+  /** Whether every machine lists its messages from the start, so that steps at a message desk can name them. */
+  readonly hasDesks?: boolean;
+  readonly onDeed?: (self: ReplicaId, deed: DeskDeed) => void;
   /** Gets each call of a client when it is invoked, and the same object again when it is answered. */
   readonly onClientCall?: (call: ClientCall) => void;
   /** Gets every packet that reaches its receiver. */
@@ -85,6 +90,7 @@ export class Simulation {
   readonly clients: SimulatedClients;
   readonly writer: SteadyWriter;
   readonly liars: SimulatedLiars;
+  readonly desks = new SimulatedDesks(this, (...sent) => this.#transmit(...sent));
   readonly texts: LongValueGenerator;
   readonly timing: Timing;
   /** Number of events so far: delivered packets, alarms, finished writes, injected steps. */
@@ -203,6 +209,7 @@ export class Simulation {
 
   /** Starts every machine. */
   start(): Violation | null {
+    if (this.options.hasDesks) this.desks.open();
     const violation = this.#guarded(() => this.machines.forEach((machine) => machine.start()));
     if (this.#meter) this.#meter.isOn = true;
     return violation;
@@ -308,7 +315,10 @@ export class Simulation {
       self,
       roster: this.#replicas,
       cluster: simulatedClusterId,
-      onAway: () => this.clients.onMachineAway(i),
+      onAway: () => {
+        this.clients.onMachineAway(i);
+        this.desks.review();
+      },
       onBack: () => this.clients.onMachineBack(i),
       onLoss: (writes) => {
         this.counts.lies += writes;
@@ -338,7 +348,8 @@ export class Simulation {
           onStatement: (statement) => onStatement?.(self, statement, 'verified'),
         });
       },
-      summarize: (state) => harness.protocol.summarize(state),
+      protocol: harness.protocol,
+      sendReceipt: (to, receipt) => this.desks.sendReceipt(self, to, receipt),
       send: (outgoing) => this.#send(i, outgoing),
       trace,
       keys: this.#keys && {
@@ -364,17 +375,23 @@ export class Simulation {
         this.counts.refused++;
         continue;
       }
-      const packet = { type: 'envelope', envelope: passed } as const;
-      for (const id of to) {
-        const receiver = this.#replicas.indexOf(id);
-        // Drop messages to unknown members.
-        if (receiver >= 0) this.network.send(from, receiver, packet);
-      }
+      const desk = this.machines[from]?.desk;
+      if (desk) desk.outgoing(to, passed);
+      else this.#transmit(from, to, passed);
     }
     for (const { client, reply } of outgoing.replies) {
       const seat = this.clients.seatOf(client);
       if (this.clients.memberOf(seat) === ownerOf(client))
         this.network.send(from, nodes + seat, { type: 'replies', to: client, replies: [reply] });
+    }
+  }
+
+  #transmit(from: number, to: readonly ReplicaId[], envelope: Envelope<unknown>): void {
+    const packet = { type: 'envelope', envelope } as const;
+    for (const id of to) {
+      const receiver = this.#replicas.indexOf(id);
+      // Drop messages to unknown members.
+      if (receiver >= 0) this.network.send(from, receiver, packet);
     }
   }
 

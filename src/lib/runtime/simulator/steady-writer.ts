@@ -74,7 +74,10 @@ export class SteadyWriter {
       if (isAdminCommand(command) || commandSpecOf(command.op).isReadOnly) return;
       if (command.op === 'put' && command.key === lunchKey) this.#lunch = command.value;
       this.#restTicks = restMsAfter('write', timing);
-    } else if (step.type === 'turn' && step.behaviour?.words) {
+    } else if (
+      (step.type === 'turn' && step.behaviour?.words) ||
+      (step.type === 'desk' && step.act.type === 'send')
+    ) {
       this.#restTicks = restMsAfter('lie', timing);
     } else if (faultSteps.includes(step.type)) this.#restTicks = 0;
   }
@@ -110,9 +113,9 @@ export class SteadyWriter {
 
   /** Writes if the pause is over, and returns whether it did. */
   #poll(): boolean {
-    const { network, clients, options } = this.#simulation;
-    if (this.client === null || this.#pauseTicks === null || network.frozenAt !== null)
-      return false;
+    const { network, desks, clients, options } = this.#simulation;
+    const isTimeStopped = network.frozenAt !== null || desks.holders.length > 0;
+    if (this.client === null || this.#pauseTicks === null || isTimeStopped) return false;
     const { instances } = options.harness.protocol;
     const asking = instances ? this.#machinesWithoutInput() : [];
     const isFree = instances ? asking.length > 0 : !clients.isWaiting(this.client);

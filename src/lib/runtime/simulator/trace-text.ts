@@ -37,6 +37,8 @@ function causeText(cause: TracedCause<unknown>): string {
       return `is asked ${cause.requests.map(requestText).join(' ')}`;
     case 'operate':
       return `is told ${JSON.stringify(cause.operation)}`;
+    case 'edit':
+      return 'edits by hand';
     case 'answer':
       return `has its answer: ${cause.answer.type}`;
   }

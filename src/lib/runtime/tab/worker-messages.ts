@@ -39,7 +39,9 @@ import type { FrameSection } from '#runtime/mesh/transport.ts';
 import type { HistoryPage } from './client/client-history.ts';
 import type { ThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
 import type { ClientLoadOptions } from './client/load.ts';
-import type { ManualStep, WaitingInput } from './replica/waiting-input.ts';
+import type { DeskView, DeskWatch, RoomDeskCommand } from './desk-view.ts';
+import type { DeskDeed } from '#runtime/desk/desk.ts';
+import type { Receipt } from '#runtime/host/receipts.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { InitialRights } from '#protocols/shared/contract/service/rights.ts';
 
@@ -76,6 +78,9 @@ interface DeviceChange {
   readonly device: DeviceSettings;
 }
 
+/** In a `stopped` room the clocks stand still, and messages travel. In a `frozen` one, messages wait too. */
+export type RoomTime = 'running' | 'stopped' | 'frozen';
+
 export type ToReplicaWorker =
   | {
       readonly type: 'boot';
@@ -91,7 +96,7 @@ export type ToReplicaWorker =
       readonly incarnation: number;
       /** The source of the student's file that the replica runs; `null` under a built-in protocol. */
       readonly source: string | null;
-      readonly frozen: boolean;
+      readonly time: RoomTime;
       readonly device: DeviceSettings;
     }
   | DeviceChange
@@ -102,8 +107,13 @@ export type ToReplicaWorker =
   | { readonly type: 'reportSteps' }
   /** A direct connection to the client worker of the same tab. */
   | { readonly type: 'client'; readonly port: MessagePort }
-  | { readonly type: 'pause' | 'wake' | 'freeze' | 'unfreeze' | 'stopRecording' }
-  | Exclude<ManualStep, { readonly type: 'retry' }>
+  | { readonly type: 'pause' | 'wake' | 'stopRecording' }
+  | { readonly type: 'time'; readonly time: RoomTime }
+  /** A screen shows the message desk, or none does any longer. */
+  | { readonly type: 'watchDesk'; readonly watch: DeskWatch | null }
+  | { readonly type: 'desk'; readonly command: Exclude<RoomDeskCommand, { type: 'retry' }> }
+  /** Another replica says what it did with a message from this desk. */
+  | { readonly type: 'receipt'; readonly from: MemberId; readonly receipt: Receipt }
   /** An instruction from the replica's user. */
   | { readonly type: 'operate'; readonly operation: OperatorRequest }
   /** Sets the replica's lies from now on. An empty list makes it honest; earlier lies are not undone. */
@@ -186,6 +196,14 @@ export interface OwnLieReport {
   readonly failure: FileFailure | null;
 }
 
+/** The messages that are kept from a replica or its peers. A worker reports each change. */
+export interface WaitingCounts {
+  /** How many wait because the room is frozen; `null` if it is not. */
+  readonly waiting: number | null;
+  /** How many its desk holds, in both directions. */
+  readonly held: number;
+}
+
 export type FromReplicaWorker =
   /** An update on the user-written lie. `sent` has only the steps since the previous update. */
   | ({ readonly type: 'ownLie' } & OwnLieReport)
@@ -198,8 +216,12 @@ export type FromReplicaWorker =
    * left out.
    */
   | { readonly type: 'lies'; readonly lies: readonly LieReport[]; readonly count: number }
-  /** The messages and timers that wait in a frozen room, sent at each change; `null` when the freeze has ended. */
-  | { readonly type: 'waiting'; readonly waiting: WaitingInput | null }
+  | ({ readonly type: 'waiting' } & WaitingCounts)
+  /** The desk, at each change while a screen shows it. */
+  | { readonly type: 'desk'; readonly view: DeskView }
+  | { readonly type: 'deed'; readonly deed: DeskDeed }
+  /** Asks the page to send `receipt` to the replica `to`. */
+  | { readonly type: 'receipt'; readonly to: MemberId; readonly receipt: Receipt }
   /**
    * The writes that a lying disk holds only in memory, sent at each change. The first report precedes any message that
    * depends on such a write.

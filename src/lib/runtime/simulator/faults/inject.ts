@@ -38,6 +38,8 @@ export function injectScriptStep(simulation: Simulation, step: ScriptStep): void
       });
     case 'turn':
       return turn(simulation, step);
+    case 'desk':
+      return simulation.desks.perform(step);
     case 'cut':
       return cut(simulation, step);
     case 'mend':
@@ -78,7 +80,7 @@ export function injectScriptStep(simulation: Simulation, step: ScriptStep): void
 
 type OnMachine = Exclude<
   Extract<ScriptStep, { machine: number }>,
-  { type: 'propose' | 'toss' | 'transfer' | 'membership' | 'turn' | 'link' }
+  { type: 'propose' | 'toss' | 'transfer' | 'membership' | 'turn' | 'link' | 'desk' }
 >;
 
 function onMachine({ machines, clients, monitor, counts }: Simulation, step: OnMachine): void {
@@ -143,10 +145,10 @@ function freeze({ network, machines, clients, queue }: Simulation): void {
 }
 
 /** Ends a freeze. This also resets all clock drift, so a script that needs a drift must set it again. */
-function unfreeze({ network, machines, clients }: Simulation): void {
+function unfreeze({ network, machines, clients, desks }: Simulation): void {
   network.unfreeze();
   for (const machine of machines) machine.drift(0);
-  clients.unfreeze();
+  if (desks.holders.length === 0) clients.unfreeze();
 }
 
 function link(
@@ -202,5 +204,6 @@ function heal({ machines, network, clients, writer }: Simulation, core: readonly
     machine.setDiskFault(null);
     machine.start();
     machine.wake();
+    machine.desk?.perform({ type: 'clear' });
   }
 }

@@ -88,6 +88,13 @@ export class SimulatedLiars {
     };
   }
 
+  /** Counts one lie of the kind `what`, and tells the listener. */
+  report(self: ReplicaId, what: string, lie: Tampering<unknown, unknown>): void {
+    this.#lied?.(self, what, lie);
+    const changes = countChanges(lie);
+    if (changes > 0) this.lies[what] = (this.lies[what] ?? 0) + changes;
+  }
+
   #kindOf(what: string): LieSetup<unknown, unknown, unknown>['kind'] | undefined {
     const { behaviours, hoardingLie } = this.#harness;
     if (what !== genericLie.hoard || !hoardingLie) return behaviours.find(({ id }) => id === what);
@@ -105,11 +112,7 @@ export class SimulatedLiars {
       behaviour,
       context: incarnation.tools,
       viewOf: (state) => protocol.summarize(state).term,
-      onTamper: (lie) => {
-        this.#lied?.(incarnation.tools.self, what, lie);
-        const changes = countChanges(lie);
-        if (changes > 0) this.lies[what] = (this.lies[what] ?? 0) + changes;
-      },
+      onTamper: (lie) => this.report(incarnation.tools.self, what, lie),
     });
     incarnation.current = this.#meter?.overLie(liar) ?? liar;
   }

@@ -38,7 +38,8 @@ export function playbackOf(
 ): ScriptPlayback {
   const bug = variantNamed(harness, script.bug) ?? null;
   if (script.bug !== null && !bug) throw new Error(`This version has no bug “${script.bug}”.`);
-  const options = { harness, world: script.world, bug, hasForensics: false, ...more };
+  const hasDesks = script.steps.some(({ type }) => type === 'desk');
+  const options = { harness, world: script.world, bug, hasForensics: false, hasDesks, ...more };
   return new ScriptPlayback(options, () => stepSourceOf(script.steps));
 }
 

@@ -26,7 +26,8 @@ export type RecordedLine =
   | {
       readonly type: 'step';
       at: number;
-      readonly event: Event<unknown>;
+      /** `edit`: a person has sent the `effects` at the message desk. The core took no part in it. */
+      readonly event: Event<unknown> | { readonly type: 'edit' };
       readonly effects: readonly Effect<unknown, unknown>[];
       /** The vector clock after the step. */
       clock?: readonly number[];
@@ -74,6 +75,10 @@ export class ReplicaRecorder {
 
   /** Adds the host's data to the last step: its time, vector clock and timers, and the step that caused it. */
   complete({ at, clock, cause, effects }: TraceEvent<unknown, unknown>): void {
+    if (cause.type === 'edit') {
+      const sends = effects.filter((effect) => effect.type === 'send');
+      this.#add({ type: 'step', at, event: cause, effects: sends });
+    }
     const step = this.#lines.at(-1);
     if (step?.type !== 'step') return;
     step.at = at;
@@ -133,7 +138,10 @@ export class ReplicaRecorder {
     const { at, event, effects } = line;
     if (event.type === 'start')
       return { ...line, event: { ...event, durable: [...event.durable] } };
-    return this.#isBusy(at) ? { ...line, effects: effects.map(checksumOfValue) } : line;
+    // No core could reproduce the effects of an edit from their checksums.
+    return event.type !== 'edit' && this.#isBusy(at)
+      ? { ...line, effects: effects.map(checksumOfValue) }
+      : line;
   }
 
   #isBusy(at: number): boolean {

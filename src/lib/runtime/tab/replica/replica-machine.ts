@@ -10,10 +10,13 @@ import { Watchdog } from '#runtime/budget/watchdog.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import { reportMissingChunk } from '#runtime/version/missing-chunks.ts';
+import type { Receipt } from '#runtime/host/receipts.ts';
+import type { DeskWatch } from '../desk-view.ts';
 import { FlowWindows } from '../flow-control.ts';
 import type {
   EpochConfig,
   FromReplicaWorker,
+  RoomTime,
   WitnessedStatements,
   ToReplicaWorker,
 } from '../worker-messages.ts';
@@ -60,7 +63,8 @@ export class ReplicaMachine {
   readonly #watchdog: Watchdog;
   #source: string | null = null;
   #windows = new FlowWindows();
-  #frozen = false;
+  #time: RoomTime = 'running';
+  #deskWatch: DeskWatch | null = null;
   #device = faultlessDevice;
   #watched: readonly string[] = [];
   #reportsSteps = false;
@@ -134,9 +138,10 @@ export class ReplicaMachine {
       ...this.#options,
       incarnation,
       source,
-      frozen: this.#frozen,
+      time: this.#time,
       device: this.#device,
     });
+    if (this.#deskWatch) this.watchDesk(this.#deskWatch);
     if (this.#behaviours.length > 0) this.behave(this.#behaviours);
     this.#become({ condition: 'starting' });
   }
@@ -197,10 +202,10 @@ export class ReplicaMachine {
   }
 
   /** Stops or continues the room's time for this replica, also if it starts later. */
-  setFrozen(frozen: boolean): void {
-    if (frozen === this.#frozen) return;
-    this.#frozen = frozen;
-    this.#post({ type: frozen ? 'freeze' : 'unfreeze' });
+  setTime(time: RoomTime): void {
+    if (time === this.#time) return;
+    this.#time = time;
+    this.#post({ type: 'time', time });
   }
 
   /** Applies the device's clock and disk settings, now and at every later start of the replica. */
@@ -221,8 +226,19 @@ export class ReplicaMachine {
     this.#reportsSteps = true;
   }
 
-  step(step: Extract<ToReplicaWorker, { type: 'deliver' | 'expire' }>): void {
-    this.#post(step);
+  /** Makes the replica list its messages and report its desk, also after a restart. `null` ends the reports. */
+  watchDesk(watch: DeskWatch | null): void {
+    this.#deskWatch = watch;
+    this.#post({ type: 'watchDesk', watch });
+  }
+
+  /** The caller has checked that the room allows `command`. A crash ends all that was set at the desk. */
+  actAtDesk(command: Extract<ToReplicaWorker, { type: 'desk' }>['command']): void {
+    this.#post({ type: 'desk', command });
+  }
+
+  giveReceipt(from: MemberId, receipt: Receipt): void {
+    this.#post({ type: 'receipt', from, receipt });
   }
 
   /** Backpressure: whether the worker can accept more from this sender. A crashed replica always can: it drops all. */

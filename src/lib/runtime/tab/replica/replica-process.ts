@@ -20,6 +20,8 @@ import { FaultyStorage, type FaultyStorageOptions } from '#runtime/host/faulty-s
 import { FreezeInputGate } from '#runtime/host/freeze-input-gate.ts';
 import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
+import { ReceiptWriter, type InputRefusal } from '#runtime/host/receipts.ts';
+import type { Signer } from '#runtime/host/crypto/signer.ts';
 import type { Storage } from '#runtime/host/storage.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import {
@@ -46,7 +48,7 @@ import { Poller } from './poller.ts';
 import { ScreenUpdateScheduler } from './screen-update-scheduler.ts';
 import { TabEnvironment } from './tab-environment.ts';
 import { SwitchableReplica, type AnyReplica } from './switchable-replica.ts';
-import { describeWaitingInput } from './waiting-input.ts';
+import type { WorkerDesk } from './worker-desk.ts';
 import { StoreWatcher } from './store-watcher.ts';
 import type { EvidencePool } from './evidence-pool.ts';
 import {
@@ -56,6 +58,8 @@ import {
   type ClientToReplicaMessage,
   type OwnLieReport,
   printedLinesMax,
+  type RoomTime,
+  type WaitingCounts,
   type ToReplicaWorker,
 } from '../worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
@@ -75,6 +79,9 @@ interface Running {
   readonly protocol: EpochProtocol;
   readonly host: ReplicaHost<unknown, unknown, unknown>;
   readonly gate: FreezeInputGate<unknown>;
+  readonly inbound: InboundVerifier<unknown>;
+  readonly receipts: ReceiptWriter;
+  readonly signer: Signer | null;
   readonly envelopes: EnvelopeCodec<unknown>;
   readonly requests: GenericSchema<unknown, RequestEnvelope>;
   readonly environment: TabEnvironment<unknown, unknown>;
@@ -129,8 +136,12 @@ export class ReplicaProcess {
   /** The number of the last executed slot. `#unreportedSlots` holds the slots not yet posted to the page. */
   #executed = 0;
   #unreportedSlots: ExecutedSlot[] = [];
-  /** The waiting messages and timers as last posted to the page, in JSON, to detect changes. */
-  #waiting = 'null';
+  /** The counts as last posted to the page. */
+  #waiting: WaitingCounts = { waiting: null, held: 0 };
+  #time: RoomTime = 'running';
+  /** The message desk; `null` until a person has opened it. */
+  #desk: WorkerDesk | null = null;
+  #deskLoaded: Promise<WorkerDesk> | null = null;
   /** The number of writes that a lying disk holds only in memory, as last posted to the page. */
   #unstoredWrites = 0;
   #reportsSteps = false;
@@ -225,17 +236,15 @@ export class ReplicaProcess {
       envelopes,
       dispatch: (dispatches) =>
         this.#post({ type: 'send', dispatches, recorded: recorder.flushLine() }),
-      trace: (event) => {
-        recorder.complete(event);
-        feed.add(event);
-        if (this.#reportsSteps)
-          this.#post({ type: 'stepped', event, summary: protocol.summarize(core.state) });
-        this.#storeWatcher.afterStep(event.effects);
-        this.#noticeEnd(event, service);
-        this.#noticeExecuted(protocol.executedAbove?.(core.state, this.#executed) ?? []);
-        if (!feed.isUpToDate || this.#unreportedSlots.length > 0) this.#poller?.wake();
-      },
+      trace: (event) => this.#afterStep(this.#running as Running, event),
       halted: (why) => this.#post({ type: 'halted', why, damaged: false }),
+    });
+    const receipts = new ReceiptWriter({
+      self,
+      protocol,
+      state: core.state,
+      now: () => this.#platform.clock.now(),
+      send: (to, receipt) => this.#post({ type: 'receipt', to, receipt }),
     });
     const host = new ReplicaHost(recorder.over(core), environment, {
       self,
@@ -246,6 +255,7 @@ export class ReplicaProcess {
       signer,
       ...(signing && { sybilSigner: signing.sybilSigner, answer: signing.answer }),
       onStatement: listeners?.signed ?? null,
+      receipts,
       intervalEnds: () => feed.follow(),
       turnEnded: () => inbound.turnEnded(),
     });
@@ -259,15 +269,34 @@ export class ReplicaProcess {
         contents?.add(arrival);
         host.receive(arrival);
       },
-      refused: (from) => this.#post({ type: 'refused', from, as: 'lie' }),
+      refused: (from, why, arrival) => this.#refuse(from, why, arrival),
       relevanceOf: (message) => protocol.relevanceOf?.(core.state, message) ?? 'needed',
       onStatement: listeners?.accepted ?? null,
     });
     const requests = requestEnvelopeSchema(protocol.clientMessage);
     const createTwin = (): AnyReplica => create().core;
-    const gate = new FreezeInputGate<unknown>((from, arrival) => inbound.receive(from, arrival));
+    const gate = new FreezeInputGate<unknown>((from, arrival) => {
+      if (arrival.type !== 'envelope' || !this.#desk?.isInUse) inbound.receive(from, arrival);
+      else this.#desk.desk.incoming(from, arrival.envelope);
+    });
     const parts = { protocol, host, gate, envelopes, requests, environment, storage, feed };
-    this.#begin({ ...parts, pool, contents, core, service, recorder, createTwin }, durable);
+    const inputs = { inbound, receipts, signer };
+    this.#begin(
+      { ...parts, ...inputs, pool, contents, core, service, recorder, createTwin },
+      durable,
+    );
+  }
+
+  #afterStep(running: Running, event: TraceEvent<unknown, unknown>): void {
+    const { protocol, core, service, recorder, feed } = running;
+    recorder.complete(event);
+    feed.add(event);
+    if (this.#reportsSteps)
+      this.#post({ type: 'stepped', event, summary: protocol.summarize(core.state) });
+    this.#storeWatcher.afterStep(event.effects);
+    this.#noticeEnd(event, service);
+    this.#noticeExecuted(protocol.executedAbove?.(core.state, this.#executed) ?? []);
+    if (!feed.isUpToDate || this.#unreportedSlots.length > 0) this.#poller?.wake();
   }
 
   #print(line: string): void {
@@ -289,12 +318,12 @@ export class ReplicaProcess {
   }
 
   #begin(running: Running, durable: DurableState): void {
-    const { frozen, device, epoch } = this.#boot as Boot;
+    const { time, device, epoch } = this.#boot as Boot;
     const { host } = running;
     this.#running = running;
     this.#post({ type: 'booted' });
     this.#handle(running, { type: 'device', device });
-    if (frozen) this.#handle(running, { type: 'freeze' });
+    if (time !== 'running') this.#setTime(running, time);
     host.start(durable);
     running.storage.started();
     for (const message of this.#early) this.#handle(running, message);
@@ -306,16 +335,18 @@ export class ReplicaProcess {
 
   /** Posts all pending updates to the page. Returns how long the poller may sleep if the replica stays idle, in ms. */
   #publish(running: Running): number {
-    const { gate, feed, recorder } = running;
+    const { feed, recorder } = running;
     this.#publishReports();
     this.#publishWaiting(running);
     this.#publishUnstored();
-    // In a frozen room the user steps by hand, so publish each step at once, even a routine one.
-    if (gate.held) feed.follow();
+    this.#desk?.publish();
+    // While time stands still, people step by hand, so publish each step at once, even a routine one.
+    const isByHand = this.#time !== 'running';
+    if (isByHand) feed.follow();
     feed.publishDue();
     const recorded = recorder.flushLine();
     if (recorded !== '') this.#post({ type: 'send', dispatches: [], recorded });
-    return feed.isUpToDate && !gate.held ? feed.dueInMs : 0;
+    return feed.isUpToDate && !isByHand && !this.#desk?.isWatched ? feed.dueInMs : 0;
   }
 
   #handle(running: Running, message: Live): void {
@@ -361,23 +392,93 @@ export class ReplicaProcess {
       case 'wake':
         this.#receipts.release('paused');
         return host.wake();
-      case 'freeze':
-        this.#receipts.hold('frozen');
-        gate.close();
-        return host.freeze();
-      case 'unfreeze':
-        this.#receipts.release('frozen');
-        host.unfreeze();
-        return gate.open();
-      case 'deliver':
-        return gate.pass(message.ids);
-      case 'expire': {
-        const before = protocol.terms.timers[message.timer]?.precedingTimers ?? [];
-        return host.expire([...before, message.timer]);
+      case 'time':
+        return this.#setTime(running, message.time);
+      case 'watchDesk':
+        return this.#atDesk(running, (desk) => desk.watch(message.watch));
+      case 'desk': {
+        const { command } = message;
+        if (command.type !== 'expire')
+          return this.#atDesk(running, (desk) => desk.perform(command));
+        const before = protocol.terms.timers[command.timer]?.precedingTimers ?? [];
+        if (this.#time !== 'running') host.expire([...before, command.timer]);
+        return;
       }
+      case 'receipt':
+        return this.#desk?.desk.onReceipt(message.from, message.receipt);
       default:
         return message satisfies never;
     }
+  }
+
+  #setTime({ gate, host }: Running, time: RoomTime): void {
+    this.#time = time;
+    if (time === 'frozen') {
+      this.#receipts.hold('frozen');
+      gate.close();
+    } else this.#receipts.release('frozen');
+    if (time === 'running') host.unfreeze();
+    else host.freeze();
+    if (time !== 'frozen') gate.open();
+  }
+
+  /** Loads the desk if necessary, and then calls `use`. Calls keep their order. */
+  #atDesk(running: Running, use: (desk: WorkerDesk) => void): void {
+    this.#deskLoaded ??= this.#loadDesk(running);
+    this.#deskLoaded.then(
+      // Continue in a separate microtask, because the promise would swallow the core's exceptions.
+      (desk) =>
+        queueMicrotask(() => {
+          use(desk);
+          this.#onDeskChange(running, desk);
+        }),
+      (error: unknown) => {
+        this.#deskLoaded = null;
+        if (isChunkLoadFailure(String(error))) this.#post({ type: 'liesMissing' });
+        else this.#platform.reportError(error);
+      },
+    );
+  }
+
+  async #loadDesk(running: Running): Promise<WorkerDesk> {
+    const { protocol, host, gate, inbound, environment, signer } = running;
+    const { self, epoch } = this.#boot as Boot;
+    const { WorkerDesk } = await this.#platform.load(() => import('./worker-desk.ts'));
+    const desk: WorkerDesk = new WorkerDesk({
+      protocol,
+      self,
+      voters: epoch.voters,
+      signer,
+      host,
+      gate,
+      send: (to, envelope) => environment.transmit({ messages: [{ to, envelope }], replies: [] }),
+      deliver: (from, envelope) => inbound.receive(from, { type: 'envelope', from, envelope }),
+      timers: () => (this.#time === 'running' ? [] : host.runningTimers),
+      post: this.#post,
+      tell: (lie) => this.#tell(lie),
+      onChange: () => this.#onDeskChange(running, desk),
+    });
+    return (this.#desk = desk);
+  }
+
+  /** The page hears of a held message at once, because it may have to stop the room's clocks. */
+  #onDeskChange(running: Running, { desk, isInUse }: WorkerDesk): void {
+    running.environment.desk = isInUse ? desk : null;
+    this.#publishWaiting(running);
+    this.#poller?.wake();
+  }
+
+  #tell(lie: LieReport): void {
+    this.#liesTold++;
+    this.#lies = [...this.#lies.slice(1 - lieReportsMax), lie];
+    this.#poller?.wake();
+  }
+
+  #refuse(from: MemberId, why: InputRefusal, input: ReplicaInput<unknown>): void {
+    this.#post({ type: 'refused', from, as: 'lie' });
+    if (!('envelope' in input)) return;
+    this.#running?.receipts.refused(from, input.envelope, why);
+    if (this.#desk?.isInUse) this.#desk.desk.onRefused(from, input.envelope);
   }
 
   #receive({ gate, envelopes, ...running }: Running, from: MemberId, section: FrameSection): void {
@@ -389,7 +490,8 @@ export class ReplicaProcess {
           from,
           as: isHostileDecodeError(decoded.error) ? 'invalid' : 'lie',
         });
-      return this.#admit(gate, from, { type: 'envelope', from, envelope: decoded.value });
+      const envelope = running.receipts.admit(from, decoded.value);
+      return this.#admit(gate, from, { type: 'envelope', from, envelope });
     }
     const { cluster } = (this.#boot as Boot).epoch;
     const decoded = decodeRequests(running.requests, section.bytes, { from, cluster });
@@ -404,7 +506,7 @@ export class ReplicaProcess {
   /** Every command comes through here: from the tab's own client, from other clients, and from replicas. */
   #admit(gate: Running['gate'], from: MemberId, input: ReplicaInput<unknown>): void {
     if (hasLongCommand(input, this.#platform.commandBytesMax))
-      return this.#post({ type: 'refused', from, as: 'lie' });
+      return this.#refuse(from, 'length', input);
     gate.receive(from, input);
   }
 
@@ -422,11 +524,6 @@ export class ReplicaProcess {
         readDurableState(platform, self, cluster),
       ]);
       const tools = { self, voters, timing, createTwin, readDisk: () => recorder.read(durable) };
-      const tell = (lie: LieReport): void => {
-        this.#liesTold++;
-        this.#lies = [...this.#lies.slice(1 - lieReportsMax), lie];
-        this.#poller?.wake();
-      };
       const source = behaviours.find((one) => one.source !== undefined)?.source ?? '';
       const observer: LieObserver = {
         changed: (sent) => this.#noteOwnLie({ source, sent, failure: null }),
@@ -436,7 +533,7 @@ export class ReplicaProcess {
         protocol,
         behaviours,
         tools,
-        tell,
+        tell: (lie) => this.#tell(lie),
         sandbox,
         observer,
         load: platform.load,
@@ -452,11 +549,11 @@ export class ReplicaProcess {
     this.#poller?.wake();
   }
 
-  #publishWaiting({ protocol, gate: { held }, host }: Running): void {
-    const waiting = held && describeWaitingInput(protocol, held, host.runningTimers);
-    const text = JSON.stringify(waiting);
-    if (text !== this.#waiting) this.#post({ type: 'waiting', waiting });
-    this.#waiting = text;
+  #publishWaiting({ gate }: Running): void {
+    const counts = { waiting: gate.held?.length ?? null, held: this.#desk?.desk.heldCount ?? 0 };
+    if (counts.waiting !== this.#waiting.waiting || counts.held !== this.#waiting.held)
+      this.#post({ type: 'waiting', ...counts });
+    this.#waiting = counts;
   }
 
   #publishUnstored(): void {

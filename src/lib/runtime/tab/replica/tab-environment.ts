@@ -10,6 +10,7 @@ import type {
   HostEnvironment,
   OutgoingMessages,
 } from '#runtime/host/environment.ts';
+import type { Desk } from '#runtime/desk/desk.ts';
 import type { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
 import type { LoadedStorage } from '#runtime/host/faulty-storage.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
@@ -36,6 +37,8 @@ export class TabEnvironment<M, N> implements HostEnvironment<M, N> {
   onAlarm: () => void = () => undefined;
   /** The direct connection to this tab's client worker, if there is one. */
   client: MessagePort | null = null;
+  /** The replica's message desk, while it is in use. It gets all messages for other replicas. */
+  desk: Pick<Desk, 'outgoing'> | null = null;
   readonly #options: TabEnvironmentOptions<M, N>;
   readonly #sleep: SleepDetector;
   #random = new Uint32Array();
@@ -75,6 +78,14 @@ export class TabEnvironment<M, N> implements HostEnvironment<M, N> {
   }
 
   send(outgoing: OutgoingMessages<M>): void {
+    const { desk } = this;
+    if (!desk) return this.transmit(outgoing);
+    this.transmit({ messages: [], replies: outgoing.replies });
+    for (const { to, envelope } of outgoing.messages) desk.outgoing(to, envelope);
+  }
+
+  /** Gives messages to the page's links. */
+  transmit(outgoing: OutgoingMessages<M>): void {
     const sections = new Map<ReplicaId, FrameSection[]>();
     const dispatches: OutgoingSections[] = [];
     const replies = this.#repliesByOwner(outgoing.replies);

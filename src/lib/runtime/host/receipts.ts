@@ -1,0 +1,107 @@
+/**
+ * Tells a sender what this replica did with a message that a person has sent by hand. Such a message travels alone, in
+ * an envelope with the field `receipt`. All other messages cost nothing here. Nobody can check a receipt: it is the
+ * receiver's claim.
+ */
+import * as v from 'valibot';
+import { messageKindSchema } from '#protocols/shared/checking/desk-act.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
+import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { integerSchema } from '#protocols/shared/contract/service/client.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import type { Envelope } from './environment.ts';
+import { safeMessageSummary } from './message-summary.ts';
+
+export const receiptLimits = {
+  /** A receipt names at most this many notes, and as many kinds of answers. */
+  itemsMax: 6,
+  /** One sender gets at most this many receipts in each period, because each costs a summary and a verification. */
+  perPeriodMax: 16,
+  periodMs: 2_000,
+} as const;
+
+/** Why a message did not reach the core: an invalid signature, too many signatures at once, or too long a command. */
+const inputRefusals = ['signature', 'overload', 'length'] as const;
+export type InputRefusal = (typeof inputRefusals)[number];
+
+const itemsOf = <T>(item: v.GenericSchema<unknown, T>) =>
+  v.pipe(v.array(item), v.maxLength(receiptLimits.itemsMax));
+
+export const receiptSchema = v.strictObject({
+  /** The number from the envelope. */
+  id: integerSchema,
+  refusal: v.nullable(v.picklist(inputRefusals)),
+  /** The core's notes. The sender's desk checks them with the protocol's schema. */
+  notes: itemsOf(v.unknown()),
+  /** The names of the messages that the replica sent to others in return. */
+  sent: itemsOf(messageKindSchema),
+  /** How many entries it executed. */
+  executed: integerSchema,
+  /** Whether it wrote to its disk, or its summary changed. */
+  isChanged: v.boolean(),
+});
+export type Receipt = Readonly<v.InferOutput<typeof receiptSchema>>;
+
+export interface ReceiptContext {
+  readonly self: MemberId;
+  readonly protocol: Pick<
+    ProtocolOutline<unknown, unknown, unknown>,
+    'summarize' | 'summarizeMessage'
+  >;
+  readonly state: Readonly<unknown>;
+  /** The true time in ms, which goes on while the replica's clock is stopped. */
+  readonly now: () => number;
+  readonly send: (to: MemberId, receipt: Receipt) => void;
+}
+
+export class ReceiptWriter {
+  readonly #context: ReceiptContext;
+  readonly #periods = new MemberMap<{ readonly since: number; readonly count: number }>();
+
+  constructor(context: ReceiptContext) {
+    this.#context = context;
+  }
+
+  /** `envelope` as it may go on. It asks for no receipt if `from` has had too many. */
+  admit<M>(from: MemberId, envelope: Envelope<M>): Envelope<M> {
+    if (envelope.receipt === undefined) return envelope;
+    const now = this.#context.now();
+    const last = this.#periods.get(from);
+    const { since, count } =
+      last && now < last.since + receiptLimits.periodMs ? last : { since: now, count: 0 };
+    this.#periods.set(from, { since, count: count + 1 });
+    if (count < receiptLimits.perPeriodMax && envelope.messages.length === 1) return envelope;
+    const { receipt: _receipt, ...plain } = envelope;
+    return plain;
+  }
+
+  /** Call it when `envelope` is dropped before the core. */
+  refused(from: MemberId, { receipt: id }: Envelope<unknown>, refusal: InputRefusal): void {
+    if (id === undefined) return;
+    this.#context.send(from, { id, refusal, notes: [], sent: [], executed: 0, isChanged: false });
+  }
+
+  /** Runs `step`, which gives the core the message, and reports its effects. */
+  observe(from: MemberId, id: number, step: () => readonly Effect<unknown, unknown>[]): void {
+    const { self, protocol, state, send } = this.#context;
+    const before = structuredClone(protocol.summarize(state));
+    const effects = step();
+    const names = effects
+      .filter((effect) => effect.type === 'send')
+      .filter(({ to }) => to.some((receiver) => receiver !== self))
+      .map(({ message }) => safeMessageSummary(protocol, message).name);
+    const notes = effects.filter((effect) => effect.type === 'note').map(({ note }) => note);
+    send(from, {
+      id,
+      refusal: null,
+      notes: notes.slice(0, receiptLimits.itemsMax),
+      sent: [...new Set(names)].slice(0, receiptLimits.itemsMax),
+      executed: effects.filter(({ type }) => type === 'apply' || type === 'take').length,
+      isChanged:
+        effects.some(({ type }) => type === 'persist') ||
+        !isSame(before, protocol.summarize(state)),
+    });
+  }
+}

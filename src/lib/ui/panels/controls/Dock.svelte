@@ -32,8 +32,21 @@
     readonly onKeepWriting?: ((isOn: boolean) => void) | undefined;
     /** A hint shown after “Choose your input”, for protocols without a log. */
     readonly inputHint?: string | undefined;
+    readonly isDeskOpen?: boolean;
+    /** Opens or closes the message desk. Without it, the dock has no button *Messages*. */
+    readonly onDesk?: (() => void) | undefined;
   }
-  const { view, controls, past, owner, docked, onKeepWriting, inputHint = '' }: Props = $props();
+  const {
+    view,
+    controls,
+    past,
+    owner,
+    docked,
+    onKeepWriting,
+    inputHint = '',
+    isDeskOpen = false,
+    onDesk,
+  }: Props = $props();
   const room = getRoomProtocol();
   const { instances } = $derived(room.screen);
   const cardView = $derived({ ...view, ...docked?.view });
@@ -43,6 +56,10 @@
 
   export function focusCommand() {
     write?.focus();
+  }
+
+  export function focusDeskButton() {
+    card?.focusButton('Messages');
   }
 
   /** Opens the sheet of lies for the replica that has the dock, even if it has only just got it. */
@@ -81,6 +98,8 @@
         isClosed={past !== null}
         owner={owner ?? (docked || seat.bot !== '' ? seat.name : null)}
         onBack={docked?.onBack}
+        {isDeskOpen}
+        {onDesk}
       />
     {:else}
       <div class="watching row small">

@@ -14,7 +14,7 @@
   import ReplicaButton from './ReplicaButton.svelte';
   import type { ReplicaButtonView, ReplicaControl, ReplicaPanelView } from './replica-buttons.ts';
 
-  /** The card *My replica*: four fault buttons, a status line, and the popover that a button has opened. */
+  /** The card *My replica*: four fault buttons, *Messages*, a status line, and the popover that a button has opened. */
   interface Props {
     readonly view: ControlsView;
     readonly seat: SeatView;
@@ -26,9 +26,19 @@
     readonly owner: string | null;
     /** Gives the dock back to the person's own replica. Set only while another replica has it. */
     readonly onBack: (() => void) | undefined;
+    readonly isDeskOpen: boolean;
+    readonly onDesk: (() => void) | undefined;
   }
-  const { view, seat, replica, controls, isClosed, owner, onBack }: Props = $props();
+  const { view, seat, replica, controls, isClosed, owner, onBack, isDeskOpen, onDesk }: Props = $props();
   const openLieEditor = getLieEditorOpener();
+
+  const deskButton: ReplicaButtonView = {
+    control: 'Messages',
+    label: 'Messages',
+    icon: 'letter',
+    isOpposite: false,
+    press: { type: 'open' },
+  };
 
   let card: HTMLElement;
   /** When this key changes (another epoch or seat, or a switch between live and past), the popover and refusal reset. */
@@ -63,11 +73,16 @@
     if (press.type === 'perform') controls.perform(press.action);
   }
 
+  function pressDesk() {
+    opened = null;
+    onDesk?.();
+  }
+
   export function openLies() {
     if (!isClosed) opened = 'Lie';
   }
 
-  function focusButton(control: ReplicaControl | null) {
+  export function focusButton(control: ReplicaControl | null) {
     card.querySelector<HTMLElement>(`[data-control='${control}']`)?.focus({ preventScroll: true });
   }
 
@@ -126,6 +141,14 @@
     afterLine={undo ? undoButton : undefined}
   >
     {#each replica.buttons as button (button.control)}
+      {#if button.control === 'More' && onDesk}
+        <ReplicaButton
+          button={deskButton}
+          isOpen={isDeskOpen && !isClosed}
+          disabled={isClosed}
+          onPress={pressDesk}
+        />
+      {/if}
       <ReplicaButton
         {button}
         isOpen={opened === button.control}

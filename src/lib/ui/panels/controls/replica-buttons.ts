@@ -21,6 +21,7 @@ import { outageOf, type OutageRemainder } from './fault-forecast.ts';
 
 /** Identifies a button. The id stays the same when the label flips, as from Crash to Restart. */
 export type ReplicaControl =
+  | 'Messages'
   | 'Crash'
   | 'Cut'
   | 'Lie'

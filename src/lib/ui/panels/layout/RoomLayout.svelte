@@ -20,7 +20,8 @@
 
   /**
    * The frame of a live, a simulated and a saved cluster. It fills the window and never scrolls: the ring gets the space
-   * that the rest leaves. The inspector stands beside the stage, and on a phone covers it.
+   * that the rest leaves. The desk and the inspector stand beside the stage. On a phone, the desk stands below a small
+   * stage, and the inspector covers both.
    */
   interface Props extends StageParts {
     /** The cluster's state at the moment that the stage shows. */
@@ -31,15 +32,23 @@
     /** The chosen tab of the inspector. */
     readonly details: Snippet;
     readonly dock?: Snippet;
+    /** The message desk, while it is open. */
+    readonly desk?: Snippet | undefined;
     /** The replica that has the dock, if that is not the person's own. */
     readonly docked?: ReplicaId | undefined;
   }
-  const { picture, inspector, timeBar, bar, details, dock, docked, ...stage }: Props = $props();
+  const { picture, inspector, timeBar, bar, details, dock, desk, docked, ...stage }: Props = $props();
   const upright = new MediaQuery(media['phone-upright']);
   const timeTravel = getTimeTravel();
   const convicted = $derived(picture.seats.filter(({ liar }) => liar === 'convicted').length);
   let panel = $state<Inspector>();
   let detailsButton = $state<HTMLElement>();
+
+  // Only a wide window has room for both, so the inspector must not cover a desk that has just opened.
+  const hasDesk = $derived(desk !== undefined);
+  $effect(() => {
+    if (hasDesk && !matchMedia(media.wide).matches) inspector.isOpen = false;
+  });
 
   // Reset the scroll position that the previous page may have left.
   onMount(() => scrollTo(0, 0));
@@ -86,7 +95,7 @@
 
 <div class="room">
   {@render bar()}
-  <main class:inspecting={inspector.isOpen}>
+  <main class:inspecting={inspector.isOpen} class:with-desk={hasDesk}>
     <ProtocolScope protocol={picture.header.protocol}>
       <div class="card">
         <StageCard
@@ -95,10 +104,12 @@
           corner={upright.current || inspector.isOpen ? undefined : opener}
           isTimeBarOpen={timeTravel().isBarOpen}
           isPast={timeTravel().isOpen && timeTravel().picture !== null}
+          isBesideDesk={hasDesk}
         >
           <TimeRow {picture} {...timeBar} />
         </StageCard>
       </div>
+      {#if desk}<div class="desk"><ErrorBoundary>{@render desk()}</ErrorBoundary></div>{/if}
       {#if inspector.isOpen}
         <div class="details">
           <Inspector bind:this={panel} {inspector} {convicted} onClose={close}>
@@ -134,7 +145,12 @@
     grid-template-columns: minmax(0, 1fr) clamp(340px, 35vw, 640px);
   }
 
+  .with-desk {
+    grid-template-columns: minmax(0, 1fr) min(54%, 56rem);
+  }
+
   .card,
+  .desk,
   .details {
     display: grid;
     grid-row: 1;
@@ -159,8 +175,21 @@
     border-radius: 0;
   }
 
+  @media (--wide) {
+    .with-desk.inspecting {
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) clamp(340px, 30vw, 640px);
+    }
+  }
+
+  @media (--not-wide) {
+    .inspecting .desk {
+      display: none;
+    }
+  }
+
   @media (--phone) {
     main,
+    .with-desk,
     .inspecting {
       grid-template-columns: minmax(0, 1fr);
       gap: 0;
@@ -178,8 +207,30 @@
     }
   }
 
+  @media (--phone-upright) {
+    .with-desk:not(.inspecting) {
+      grid-template-rows: 27dvh minmax(0, 1fr);
+    }
+
+    .desk {
+      grid-row: 2;
+      border-bottom: 1px solid var(--line);
+    }
+  }
+
+  /* An open message needs the height of the dock. The list has the dock below it, so that one can write. */
+  @media (--phone) {
+    main:not(.inspecting):has(:global([data-open-message])) :is(.dock, .foot) {
+      display: none;
+    }
+  }
+
   /* The inspector also covers the dock, because only three lines would fit above it. */
   @media (--phone-sideways) {
+    .with-desk:not(.inspecting) {
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
+    }
+
     .details {
       position: absolute;
       inset: 0;

@@ -10,13 +10,6 @@
      */
     readonly notices?: Snippet;
     readonly ring: Snippet;
-    /**
-     * The list of manual steps, shown beside the ring while users deliver messages by hand. On a phone it replaces the
-     * ring.
-     */
-    readonly steps?: Snippet | undefined;
-    /** Set this if `steps` lists all replicas, which needs more width than one replica. */
-    readonly areStepsWide?: boolean;
   }
 </script>
 
@@ -36,6 +29,7 @@
     readonly isTimeBarOpen: boolean;
     /** Whether the stage shows a past moment of a live room. */
     readonly isPast: boolean;
+    readonly isBesideDesk: boolean;
     /** The row below the ring. */
     readonly children: Snippet;
   }
@@ -43,12 +37,11 @@
     headline,
     notices,
     ring,
-    steps,
-    areStepsWide = false,
     mine,
     corner,
     isTimeBarOpen,
     isPast,
+    isBesideDesk,
     children,
   }: Props = $props();
 </script>
@@ -58,7 +51,7 @@
   class="stage surface"
   class:past={isPast}
   class:timed={isTimeBarOpen}
-  class:by-hand={steps}
+  class:small-stage={isBesideDesk}
 >
   <div class="head">
     <div class="sentence"><ErrorBoundary>{@render headline()}</ErrorBoundary></div>
@@ -68,7 +61,6 @@
   <div class="middle">
     <div class="drawing">
       <section aria-label="Cluster"><ErrorBoundary>{@render ring()}</ErrorBoundary></section>
-      {#if steps}<div class="steps" class:wide={areStepsWide}>{@render steps()}</div>{/if}
       {#if mine && showsUnstoredWrites(mine)}
         <div class="tray"><UnstoredWrites seat={mine} /></div>
       {/if}
@@ -141,23 +133,6 @@
     min-height: 0;
   }
 
-  .steps {
-    position: relative;
-    display: flex;
-    flex: 0 0 min(26rem, 50%);
-    flex-direction: column;
-    min-width: 0;
-    min-height: 0;
-    overflow: auto;
-    border: 1px solid var(--line);
-    border-radius: var(--radius-l);
-    scrollbar-width: thin;
-  }
-
-  .wide {
-    flex-basis: 70%;
-  }
-
   .tray {
     flex: 0 0 14rem;
     align-self: end;
@@ -168,29 +143,10 @@
     border-radius: inherit;
   }
 
-  /* Hide the ring when space is short, because the table of steps also shows each replica. */
-  @container (max-width: 1080px) {
-    .drawing:has(.wide) section {
-      display: none;
-    }
-
-    .wide {
-      flex: 1 1 0;
-    }
-  }
-
   @container (max-width: 640px) {
     .drawing {
       flex-direction: column;
       gap: var(--s1);
-    }
-
-    .by-hand section {
-      display: none;
-    }
-
-    .steps {
-      flex: 1 1 0;
     }
 
     .tray {
@@ -217,9 +173,9 @@
     }
   }
 
-  /* Hide the row of the log, because the manual steps also show the logs and need the height. */
-  @media (--phone-upright) {
-    .by-hand:not(.timed) .below {
+  /* The desk leaves a phone room for the headline and a small ring. */
+  @media (--phone) {
+    .small-stage:not(.timed) .below {
       display: none;
     }
   }

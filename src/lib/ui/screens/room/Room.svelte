@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { flushSync, untrack, type Snippet } from 'svelte';
   import type { FaultAction } from '#runtime/controls/actions.ts';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import Headline from '#ui/cluster/headline/Headline.svelte';
@@ -8,9 +8,8 @@
   import Ring from '#ui/cluster/stage/ring/Ring.svelte';
   import { plainWordingOf } from '#ui/cluster/wall/wall-text.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
-  import ManualSteps from '#ui/panels/controls/by-hand/ManualSteps.svelte';
-  import ReplicaRow from '#ui/panels/controls/by-hand/ReplicaRow.svelte';
   import Dock from '#ui/panels/controls/Dock.svelte';
+  import DeskLoader from '#ui/panels/desk/DeskLoader.svelte';
   import { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
   import { fileRemediesOf } from './file-remedies.ts';
@@ -74,7 +73,6 @@
   const slowWrite = $derived(past ? null : view.slowWrite);
   /** The facilitator's actions are disabled while the user views the past. */
   const mayOrder = $derived(header.facilitator && !past);
-  const pendingSteps = $derived(past ? null : view.pendingSteps);
 
   const docked = $derived.by(() => {
     if (!view.docked) return null;
@@ -102,12 +100,36 @@
   let isWritingLie = $state(false);
   setLieEditorOpener(() => (isWritingLie = true));
 
+  const isByHand = $derived(header.facilitation.isByHand);
+  /** The desk opens when time is handed over, and closes when that ends. A press overrides that. */
+  let wantsDesk = $derived(isByHand);
+  const isDeskOpen = $derived(wantsDesk && (docked !== null || view.replica !== null));
+  $effect(() => {
+    if (!isDeskOpen) return;
+    const { watchDesk, actAtDesk } = untrack(() => actions);
+    untrack(() => watchDesk({ opened: null }));
+    return () => {
+      actAtDesk({ type: 'clear' });
+      watchDesk(null);
+    };
+  });
+
+  function closeDesk() {
+    flushSync(() => (wantsDesk = false));
+    controls?.focusDeskButton();
+  }
+
   const suggestion = $derived(past || view.suggestion?.isClosed ? null : view.suggestion);
   const suggestionActions: SuggestionActions = $derived({
     ...actions,
     openLies(seat) {
       actions.giveDock(seat);
       controls?.openLies();
+    },
+    openDesk(seat, kinds) {
+      actions.giveDock(seat);
+      flushSync(() => (wantsDesk = true));
+      actions.actAtDesk({ type: 'stopAt', kinds });
     },
     openInvitation: () => (sheet = 'invite'),
   });
@@ -124,15 +146,8 @@
 
 <svelte:window {onkeydown} />
 
-{#snippet stepsByHand()}
-  {#if pendingSteps}
-    <ReplicaRow
-      seats={view.seats}
-      quorum={header.quorum}
-      onOpen={(seat) => layout.inspectSeat(seat)}
-    />
-    <ManualSteps waiting={pendingSteps} seats={view.seats} onStep={actions.stepByHand} />
-  {/if}
+{#snippet desk()}
+  <DeskLoader view={view.desk} {actions} seats={view.seats} onClose={closeDesk} />
 {/snippet}
 
 <RoomLayout
@@ -141,7 +156,7 @@
   {inspector}
   docked={docked?.seat.id}
   timeBar={{ header, isCoarse: view.isPastCoarse }}
-  steps={pendingSteps ? stepsByHand : undefined}
+  desk={isDeskOpen && !past ? desk : undefined}
 >
   {#snippet bar()}
     <RoomBar {view} {actions} {back} {lessons} {menuItems} onSheet={(next) => (sheet = next)} />
@@ -201,6 +216,8 @@
       controls={actions}
       {docked}
       {past}
+      {isDeskOpen}
+      onDesk={() => (wantsDesk = !isDeskOpen)}
       onKeepWriting={header.facilitator ? actions.keepWriting : undefined}
     />
   {/snippet}

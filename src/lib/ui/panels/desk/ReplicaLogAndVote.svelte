@@ -7,7 +7,7 @@
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { describeLogProgress } from '#ui/cluster/model/seat-text.ts';
 
-  /** Shows the end of the log and the vote of this tab's replica, so that the user sees the effect of each manual step. */
+  /** Shows the end of the log and the vote of the desk's replica, so that a person sees the effect of each step by hand. */
   interface Props {
     readonly summary: ReplicaSummary;
     readonly seats: readonly SeatView[];

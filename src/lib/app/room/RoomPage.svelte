@@ -45,7 +45,6 @@
   import StudentFilePanelsLoader from './StudentFilePanelsLoader.svelte';
   import type { MemberScreen } from './select-screen.ts';
   import { saveRun, saveTranscript } from '#ui/screens/saved-run/save-files.ts';
-  import { takeManualStep } from '#ui/panels/controls/by-hand/room-steps.ts';
   import { createStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
   import type { RoomScreen } from './room-screen.svelte.ts';
 
@@ -148,10 +147,10 @@
   const room: RoomActions = $derived({
     ...screen.facilitatorActions,
     ...move,
+    ...screen.deskActions,
     perform: (action) => screen.session.controls.perform(action),
     giveDock: (seat) => screen.giveDock(seat),
     performAt: (seat, action) => screen.reach.performAt(seat, action),
-    stepByHand: (step) => takeManualStep(screen.session, step),
     startLinearizabilityCheck: (local) => screen.startLinearizabilityCheck(local),
     setInspecting: screen.setInspecting.bind(screen),
     closeLie: () => screen.closeLie(),

@@ -22,7 +22,8 @@ import { doorViewOf } from '#ui/panels/people/door-view.ts';
 import { rollCallViewOf } from '#ui/panels/people/roll-call-view.ts';
 import { withServerLoss } from '#ui/cluster/status/server-loss.ts';
 import { facilitationOf } from '#ui/cluster/status/facilitation.ts';
-import { pendingStepsInRoom } from '#ui/panels/controls/by-hand/room-steps.ts';
+import type { DeskPanelActions } from '#ui/panels/desk/desk-panel-view.ts';
+import { deskPanelViewInRoom, isRoomDeskCommand } from '#ui/screens/room/room-desk-view.ts';
 import type { LessonsLoader } from '#features/workshop/in-room/lessons-loader.svelte.ts';
 import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
 import { RoomMeasurements } from '#ui/cluster/measure/room-measurements.ts';
@@ -81,6 +82,19 @@ export class RoomScreen {
   readonly peopleDirectory: PeopleDirectory = {
     nameOf: (id) => this.filterText(memberNameTag(id)),
     isSelf: (id) => id === this.session.id,
+  };
+  /** They act at the replica that has the dock. `watchDesk(null)` also clears each desk that this screen has shown. */
+  readonly deskActions: DeskPanelActions = {
+    watchDesk: (watch) => {
+      this.reach.desks.watch(watch);
+      this.redraw.soon();
+    },
+    actAtDesk: (command) => {
+      if (!isRoomDeskCommand(command)) return;
+      this.reach.performAt(this.reach.docked ?? this.session.id, { type: 'desk', command });
+    },
+    moderate: (schema, data, reporter) =>
+      this.filterText(this.#tagging.data(schema, data, reporter)),
   };
   readonly #filter: () => UntrustedTextFilter;
   readonly #tagging: UntrustedTextTagger;
@@ -159,6 +173,7 @@ export class RoomScreen {
 
   close(): void {
     for (const stop of this.#stop) stop();
+    this.reach.desks.watch(null);
     this.redraw.close();
     this.cluster.record.close();
     this.seater.close();
@@ -298,6 +313,7 @@ export class RoomScreen {
       case 'lookBack':
         this.timeTravel.follow(event);
         break;
+      case 'desk':
       case 'noted':
       case 'otherStore':
       case 'stepped':
@@ -400,7 +416,8 @@ export class RoomScreen {
     const { session } = this;
     const { picture, mayOrder, ...stage } = this.#stage();
     const { header, seats } = picture;
-    const { presenter, eventLog, commands } = this.cluster;
+    const { presenter, eventLog } = this.cluster;
+    const { shown } = this.reach.desks;
     const docked = seats.find(({ id }) => id === this.reach.docked);
     const liar = stage.forensics?.liar ?? null;
     const { signaling, storage } = this.#member.tab.facts();
@@ -410,7 +427,7 @@ export class RoomScreen {
       events: eventLog.lines,
       steps: presenter?.steps ?? null,
       isPastCoarse: Boolean(session.run?.membership.isLarge) && !this.#showsAllSteps,
-      pendingSteps: pendingStepsInRoom(session, commands.lines),
+      desk: shown && deskPanelViewInRoom(session, shown, seats),
       replica: replicaPanelViewInRoom(session, { header, seats, liar }),
       docked: docked ? dockedReplicaOf(docked, this.reach.card) : null,
       leadership: leaderActionsInRoom(this.#handle, seats),

@@ -3,9 +3,11 @@
  * send or read them. They use no link between members, so no partition or cut stops them.
  */
 import * as v from 'valibot';
+import { rowIdSchema } from '#protocols/shared/checking/desk-act.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { faultActionSchema } from '#runtime/controls/actions.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { deskViewSchema, type DeskView } from '#runtime/tab/desk-view.ts';
 import { buildVersion } from '#runtime/version/version.ts';
 import type { ReplicaCard } from '#ui/panels/controls/docked-replica.ts';
 import { openCheckedChannel, type CheckedChannel } from './tab-channel.ts';
@@ -29,6 +31,18 @@ const messageSchema = v.variant('type', [
     type: v.literal('card'),
     member: replicaIdSchema,
     card: v.custom<ReplicaCard>((card) => v.is(cardOutlineSchema, card)),
+  }),
+  /** The screen of `watcher` shows the desk of `docked`, and all others must list their messages. `null`: it has closed. */
+  v.strictObject({
+    type: v.literal('watchDesk'),
+    watcher: replicaIdSchema,
+    shown: v.nullable(v.strictObject({ docked: replicaIdSchema, opened: v.nullable(rowIdSchema) })),
+  }),
+  v.strictObject({
+    type: v.literal('desk'),
+    member: replicaIdSchema,
+    view: v.nullable(v.custom<DeskView>((view) => v.is(deskViewSchema, view))),
+    isUnanswered: v.boolean(),
   }),
   /** The tab of `member` closes, or no longer runs it. */
   v.strictObject({ type: v.literal('gone'), member: replicaIdSchema }),

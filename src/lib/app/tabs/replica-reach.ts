@@ -12,6 +12,7 @@ import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { RedrawScheduler } from '#ui/base/kit/redraw-scheduler.ts';
 import type { ReplicaCard } from '#ui/panels/controls/docked-replica.ts';
+import { DeskReach } from './desk-reach.ts';
 import {
   openReachChannel,
   reachChannelName,
@@ -45,6 +46,7 @@ export class ReplicaReach {
   docked: MemberId | null = null;
   /** The card of {@link docked}; `null` until it has come, and while that replica is out of reach. */
   card: ReplicaCard | null = null;
+  readonly desks: DeskReach;
   readonly #options: ReachOptions;
   readonly #session: ScreenSession;
   /** The members of other tabs, each with the time for which it has not answered. A stall of this tab does not count. */
@@ -58,8 +60,19 @@ export class ReplicaReach {
   constructor(options: ReachOptions) {
     this.#options = options;
     this.#session = options.session;
+    this.desks = new DeskReach({
+      ...options,
+      docked: () => this.docked,
+      inTab: () => options.inTab().map(({ desks }) => desks),
+      send: (message) => this.#channel?.send(message),
+      redraw: () => options.redraw()?.soon(),
+    });
     this.#stops = [
-      this.#session.listen((event) => event.type === 'epoch' && this.#begin(event.run)),
+      this.#session.listen((event) => {
+        if (event.type === 'epoch') this.#begin(event.run);
+        if (event.type === 'desk') this.desks.publish();
+        if (event.type === 'changed') this.desks.dropAbsent();
+      }),
       this.#session.platform.onTabEvent(({ type }) => {
         if (type === 'pagehide') this.#sayGone();
         if (type === 'visible') this.#ask();
@@ -81,10 +94,12 @@ export class ReplicaReach {
       this.#channel.send({ type: 'here', member: id });
       this.#channel.send({ type: 'ask', docked: this.docked });
     }
+    this.desks.ask();
     this.#askLater();
   }
 
   close(): void {
+    this.desks.watch(null);
     for (const stop of this.#stops) stop();
     this.#cancelTimer();
     this.#sayGone();
@@ -134,6 +149,7 @@ export class ReplicaReach {
     const neighbour = this.#inTab(this.docked);
     if (neighbour) this.#setCard(neighbour.#options.ownCard());
     this.#channel?.send({ type: 'ask', docked: neighbour ? null : this.docked });
+    this.desks.ask();
   }
 
   #askLater(ms: number = this.docked ? askEveryMs.docked : askEveryMs.other): void {
@@ -179,7 +195,11 @@ export class ReplicaReach {
         this.#onHeard(message.member);
         if (message.member === this.docked) this.#setCard(message.card);
         return;
+      case 'watchDesk':
+      case 'desk':
+        return this.desks.onMessage(message);
       case 'gone':
+        this.desks.onGone(message.member);
         return this.#onGone(message.member);
       case 'perform': {
         const isFresh = platform.clock.wallClock() - message.sentAt <= actionAgeMsMax;

@@ -13,6 +13,7 @@ import type { ExecutedDigest } from '#runtime/host/executed-digests.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { CountedDeed } from '#runtime/room/desk/messages.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { FaultDeclaration, MachineReport } from '#runtime/room/messages.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
@@ -76,6 +77,10 @@ export type ClusterEvent =
   | { readonly type: 'removed'; readonly members: readonly MemberId[] }
   | { readonly type: 'partition'; readonly sides: PartitionSides | null }
   | { readonly type: 'freeze'; readonly isFrozen: boolean; readonly isByHand: boolean }
+  /** The seats whose desks have stopped all clocks. Messages still travel. */
+  | { readonly type: 'clockStop'; readonly holders: readonly ReplicaId[] }
+  /** What a seat says that it has done at its message desk. */
+  | { readonly type: 'deed'; readonly from: ReplicaId; readonly deed: CountedDeed }
   | { readonly type: 'declared'; readonly from: MemberId; readonly declaration: FaultDeclaration }
   /** Verified evidence, and the replicas that claim to have received all of it. It comes again for new holders. */
   | {
@@ -102,7 +107,7 @@ export const isSeatUpdate = (event: ClusterEvent): event is SeatUpdate =>
 
 /** Names the fact that `event` states. It holds until an event with the same key replaces it. `null`: none lasts. */
 export function factKeyOf(event: ClusterEvent): string | null {
-  if (['doubt', 'sent', 'answer', 'notice'].includes(event.type)) return null;
+  if (['doubt', 'deed', 'sent', 'answer', 'notice'].includes(event.type)) return null;
   if (event.type === 'convicted') return convictionIdOf(event.evidence);
   if (event.type === 'proposal') return event.digest;
   return 'from' in event ? `${event.type} ${event.from}` : event.type;

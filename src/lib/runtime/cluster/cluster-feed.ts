@@ -38,6 +38,7 @@ export class ClusterFeed {
       case 'machine':
       case 'faults':
       case 'doubt':
+      case 'deed':
         return [event];
       case 'store':
         return [{ type: 'store', from: event.from, entries: event.entries, total: event.total }];
@@ -73,13 +74,14 @@ export class ClusterFeed {
   }
 
   #facts({ membership }: EpochRun): ClusterEvent[] {
-    const { roomConfig, freeze, isFrozen, forensics, moderation, writer } = this.#session;
+    const { roomConfig, freeze, clockStop, forensics, moderation, writer } = this.#session;
     const { archive } = forensics;
     return [
       { type: 'membership', configuration: membership.latest.configuration },
       { type: 'removed', members: [...moderation.rules.removed] },
       { type: 'partition', sides: roomConfig?.partition ?? null },
-      { type: 'freeze', isFrozen, isByHand: freeze.isByHand },
+      { type: 'freeze', isFrozen: freeze.frozen, isByHand: freeze.isByHand },
+      { type: 'clockStop', holders: clockStop.holders },
       { type: 'writing', isWaiting: writer.isWaiting },
       ...this.#seatFacts(membership.members),
       ...(archive?.proposals ?? []).map((one): ClusterEvent => ({ type: 'proposal', ...one })),

@@ -30,6 +30,8 @@ export interface ClusterState extends Omit<EpochStart, 'type'> {
   readonly partition: PartitionSides | null;
   readonly isFrozen: boolean;
   readonly isByHand: boolean;
+  /** The seats whose desks have stopped all clocks. */
+  readonly clockHolders: readonly ReplicaId[];
   readonly isWriteWaiting: boolean;
   /** The copy of the observer's replica or, if it has none, that of another seat. */
   readonly store: StoreCopy | null;
@@ -85,6 +87,7 @@ export class ClusterModel {
       partition: null,
       isFrozen: false,
       isByHand: false,
+      clockHolders: [],
       isWriteWaiting: false,
       store: null,
       convictions: [],
@@ -149,6 +152,8 @@ export class ClusterModel {
         return { partition: event.sides };
       case 'freeze':
         return { isFrozen: event.isFrozen, isByHand: event.isByHand };
+      case 'clockStop':
+        return { clockHolders: event.holders };
       case 'writing':
         return { isWriteWaiting: event.isWaiting };
       case 'convicted': {
@@ -163,6 +168,7 @@ export class ClusterModel {
       case 'epoch':
       case 'proposal':
       case 'doubt':
+      case 'deed':
       case 'sent':
       case 'answer':
       case 'notice':

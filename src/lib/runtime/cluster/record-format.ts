@@ -29,6 +29,7 @@ import {
   wireCauseSchema,
   wireEffectSchema,
 } from '#runtime/host/trace-wire.ts';
+import { deedSchema } from '#runtime/room/desk/messages.ts';
 import { genesisSchema } from '#runtime/room/epoch/genesis.ts';
 import { behavioursSchema, machineReportSchema } from '#runtime/room/messages.ts';
 import { listOf } from '#runtime/room/recording/saved-run-format.ts';
@@ -139,6 +140,8 @@ const commonEventSchemas = [
   eventOf('removed', { members: listOf(replicaIdSchema, inputBudgets.record.membersMax) }),
   eventOf('partition', { sides: v.nullable(v.strictTuple([idsSchema, idsSchema])) }),
   eventOf('freeze', { isFrozen: v.boolean(), isByHand: v.boolean() }),
+  eventOf('clockStop', { holders: idsSchema }),
+  eventOf('deed', { from, deed: v.object({ ...deedSchema.entries, name: textSchema }) }),
   eventOf('declared', {
     from,
     declaration: v.object({

@@ -57,6 +57,8 @@ export interface ObservedReplica {
   readonly timer: Timer | null;
   readonly settings: ReplicaSettings;
   readonly unstored: UnstoredWrites | null;
+  /** The number of messages that its desk holds. */
+  readonly held?: number;
 }
 
 export interface SeatState extends ObservedReplica {
@@ -96,6 +98,7 @@ const unreported: Omit<SeatState, 'declaration' | 'tab'> = {
   isOngoing: false,
   lag: null,
   waiting: 0,
+  held: 0,
   heardAt: null,
   reportedAt: 0,
   silence: null,
@@ -176,11 +179,11 @@ export class SeatTracker {
   applyReport(report: MachineReport, now: number): void {
     if (report.incarnation < this.#incarnation) return;
     if (report.incarnation > this.#incarnation) this.#begin(report.incarnation);
-    const { condition, lag, waiting = 0, unstored = null } = report;
+    const { condition, lag, waiting = 0, held = 0, unstored = null } = report;
     const { timer, settings } = this.state;
     const before = settings.clock.rate;
     const reported = { condition, lag, waiting, unstored, settings: replicaSettingsOf(report) };
-    this.update({ ...reported, heardAt: now });
+    this.update({ ...reported, held, heardAt: now });
     if (before === report.clock.rate) return;
     this.#rateChange = { at: now, before };
     this.update({ timer: timer && this.#rescaled(timer) });

@@ -82,6 +82,10 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
   readonly link: LinkStatus | null;
   /** The number of messages queued for this replica. Set only while a room is played by hand. */
   readonly waiting?: number;
+  /** The number of messages that its desk holds, which is a fault of its links. Set only while there are any. */
+  readonly held?: number;
+  /** Set while its desk stops all clocks. */
+  readonly stopsClocks?: true;
 }
 
 export type SeatViewInput = Pick<SeatView, 'id' | 'name' | 'index' | 'condition' | 'summary'> &

@@ -59,6 +59,8 @@ export function seatViewsOf(
       ...seat.settings,
       faults: faultsOf(cluster, id, isSilent && tab.isAway ? [] : seat.settings.faults),
       ...(cluster.isByHand && { waiting: seat.waiting }),
+      ...(seat.held && !(isSilent && tab.isAway) ? { held: seat.held } : null),
+      ...(cluster.clockHolders.includes(id) && { stopsClocks: true as const }),
     } as const;
     return seatView(known, cluster.membership);
   });
@@ -102,10 +104,11 @@ function conditionOf(cluster: ClusterState, id: ReplicaId): ReplicaCondition {
  * The timer to draw as an arc. Without simulated latency, heartbeats reset it too often to see it move, so it is drawn
  * only after the replica has missed some heartbeats.
  */
-function visibleTimerOf(seat: SeatState, { timing, isFrozen }: ClusterState): SeatView['timer'] {
+function visibleTimerOf(seat: SeatState, cluster: ClusterState): SeatView['timer'] {
+  const { timing, isFrozen, clockHolders } = cluster;
   const { timer, condition, reportedAt } = seat;
   if (!timer || seat.isObserved) return timer;
   const isReset = timing.flightTicks === 0 && reportedAt - timer.setAt < heartbeatsMissedMs(timing);
   const isRunning = (condition === 'running' || condition === 'paused') && !isFrozen;
-  return isRunning && !isReset ? timer : null;
+  return isRunning && !isReset && clockHolders.length === 0 ? timer : null;
 }

@@ -5,7 +5,9 @@
  */
 import * as v from 'valibot';
 import { behaviourSchema, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
+import { deskActSchemaOf, type DeskAct } from '#protocols/shared/checking/desk-act.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { replicaIdSchema, type ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { Command, StoreCommand } from '#protocols/shared/contract/service/commands.ts';
 import { clockSchema, accurateClock } from '#protocols/shared/contract/device-clock.ts';
 import { diskFaultSchema } from '#protocols/shared/contract/disk-fault.ts';
@@ -31,6 +33,14 @@ export type SimpleReplicaAction =
   /** Resets all {@link ReplicaSettings} of the replica: links, clock and disk. */
   | { readonly type: 'healMine' };
 
+/** What a person can press at the message desk of a replica in a room. */
+export type RoomDeskCommand =
+  | DeskAct<ReplicaId>
+  /** Lets a timer expire. It has no effect while the replica's clock runs. */
+  | { readonly type: 'expire'; readonly timer: string }
+  /** The replica's client sends its unanswered commands again. */
+  | { readonly type: 'retry' };
+
 export type ReplicaAction =
   | SimpleReplicaAction
   /** Sets the given faults on the link to `fault.peer`. Its other faults stay, even if no screen shows them yet. */
@@ -39,6 +49,8 @@ export type ReplicaAction =
   | { readonly type: 'setDevice'; readonly device: Partial<DeviceSettings> }
   /** Sets the replica's Byzantine behaviours. An empty list makes it honest again. */
   | { readonly type: 'behave'; readonly behaviours: readonly Behaviour[] }
+  /** Acts at the replica's message desk. `healLinks` and `healMine` clear the desk. */
+  | { readonly type: 'desk'; readonly command: RoomDeskCommand }
   /** Gives the replica an input, or asks a leader to transfer leadership or to change the membership. */
   | { readonly type: 'operate'; readonly operation: OperatorRequest }
   /** Sends a command through the replica's own client. */
@@ -108,6 +120,14 @@ export const faultActionSchema = v.variant('type', [
   v.strictObject({
     type: v.literal('behave'),
     behaviours: v.pipe(v.array(behaviourSchema), v.maxLength(behavioursMax), v.readonly()),
+  }),
+  v.strictObject({
+    type: v.literal('desk'),
+    command: v.union([
+      deskActSchemaOf(replicaIdSchema),
+      v.strictObject({ type: v.literal('expire'), timer: v.pipe(v.string(), v.maxLength(64)) }),
+      v.strictObject({ type: v.literal('retry') }),
+    ]),
   }),
 ]);
 

@@ -1,6 +1,7 @@
 /** Plays one incarnation of a replica again: steps a new core through its events, and compares every effect. */
 import * as v from 'valibot';
 import { declaredLies, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import { deskLie, deskLieId } from '#protocols/shared/checking/desk-act.ts';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MessageSummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import {
@@ -249,6 +250,7 @@ export class ReplayedIncarnation implements IncarnationSteps {
   }
 
   #step(recorded: Step): void {
+    if (recorded.event.type === 'edit') return this.#edit(recorded);
     const event = eventFromRecording(recorded.event);
     this.marks.push({ at: recorded.at, received: this.#receiptIn(event, recorded) });
     if (event.type === 'start') this.isLater = event.durable.size > 0;
@@ -256,6 +258,16 @@ export class ReplayedIncarnation implements IncarnationSteps {
     this.effects = this.isReproduced ? now : resolveChecksums(recorded.effects, now);
     // Only a core can tell whether a lie has changed a message. Without one, assume that it has.
     if (!this.isReproduced && this.#lies.length > 0) this.#noteLie();
+  }
+
+  /** A person has sent the effects at the message desk, so the core takes no step. */
+  #edit({ at, effects }: Step): void {
+    this.marks.push({ at, received: null });
+    this.effects = resolveChecksums(effects, []);
+    this.hasLied = true;
+    if (this.#lies.some(({ what }) => what === deskLieId)) return;
+    this.#lies = [...this.#lies, deskLie];
+    this.declared = [...this.declared, deskLie];
   }
 
   #receiptIn(event: Event<unknown>, { clock, sentIn }: Step): StepPosition['received'] {

@@ -44,7 +44,7 @@ export interface RoomHandle {
 
   /** The newest room config; `null` until the first one has arrived. */
   readonly roomConfig: RoomConfig | null;
-  /** Whether a facilitator has stopped the clocks of all replicas. */
+  /** Whether the clocks of all replicas stand still, by a facilitator's order or for a message desk. */
   readonly isFrozen: boolean;
   /** The running epoch; `null` before the first one. */
   readonly run: EpochHandle | null;

@@ -33,6 +33,7 @@ export type ScreenSession = Pick<
   | 'broadcast'
   // The cluster.
   | 'signedConfig'
+  | 'time'
   | 'freeze'
   | 'writer'
   | 'files'
@@ -40,6 +41,8 @@ export type ScreenSession = Pick<
   | 'recordings'
   | 'linearizability'
 > & {
+  readonly clockStop: Pick<RoomSession['clockStop'], 'holders' | 'isAllowed'>;
+  readonly desk: Pick<RoomSession['desk'], 'view' | 'watch' | 'mayStep' | 'isUnanswered'>;
   readonly reporter: Pick<RoomSession['reporter'], 'snapshot'>;
   readonly traceReceiver: Pick<RoomSession['traceReceiver'], 'want'>;
 };

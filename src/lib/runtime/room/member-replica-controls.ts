@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { protocolNamed } from '#protocols/registry.ts';
 import { ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import { deskLieId } from '#protocols/shared/checking/desk-act.ts';
 import {
   deviceSettingsSchema,
   faultlessDevice,
@@ -75,7 +76,7 @@ export class MemberReplicaControls implements ReplicaControls {
 
   /** Performs an action that an experiment has dealt to this member. */
   performRole(action: ReplicaAction): void {
-    const { run, forensics } = this.#session;
+    const { run, forensics, desk } = this.#session;
     this.#options.onAction(action);
     switch (action.type) {
       case 'crash':
@@ -99,7 +100,10 @@ export class MemberReplicaControls implements ReplicaControls {
       case 'setDevice':
         return this.#setDevice({ ...this.#device, ...action.device });
       case 'behave':
+        if (action.behaviours.length === 0) desk.perform({ type: 'unprepare' });
         return forensics.behave(this.#allowedOf(action.behaviours));
+      case 'desk':
+        return desk.perform(action.command);
       case 'operate':
         return run?.machine?.operate(action.operation);
       case 'send':
@@ -118,13 +122,15 @@ export class MemberReplicaControls implements ReplicaControls {
 
   /** Ends all lies. A disk that acknowledges writes too early counts as a lie; a slow disk does not. */
   stopLying(): void {
+    this.#session.desk.perform({ type: 'unprepare' });
     if (this.#session.forensics.isLying) this.#session.forensics.behave([]);
     if (this.#device.disk?.type === 'lying') this.#setDevice({ ...this.#device, disk: null });
   }
 
   /** Drops a custom lie if the room forbids lies now. The room may have forbidden them during the lie's trial run. */
   #allowedOf(behaviours: readonly Behaviour[]): readonly Behaviour[] {
-    return behaviours.filter(({ what }) => what !== ownLieId || this.#session.roomConfig?.lies);
+    if (this.#session.roomConfig?.lies) return behaviours;
+    return behaviours.filter(({ what }) => what !== ownLieId && what !== deskLieId);
   }
 
   /** Turns a read in a mode that the protocol lacks into a read through the log. A screen may still show the last epoch. */
@@ -145,11 +151,13 @@ export class MemberReplicaControls implements ReplicaControls {
   }
 
   #healLinks(): void {
+    this.#session.desk.perform({ type: 'clear' });
     this.#session.mesh.heal();
     this.#options.declare();
   }
 
   #heal(): void {
+    this.#session.desk.perform({ type: 'clear' });
     this.#session.mesh.heal();
     this.#setDevice(faultlessDevice);
   }

@@ -48,6 +48,11 @@ export function messageRoutesOf(
     sampleOrder: (from, message) => session.files.onMessage(from, message),
     fileOffer: (from, message) => session.files.onMessage(from, message),
 
+    // The message desk.
+    receipt: (from, message) => session.desk.onReceipt(from, message),
+    deeds: (from, message) => session.desk.onDeeds(from, message),
+    clockStop: (from, message) => session.clockStop.onClaim(from, message),
+
     // Traces.
     detailWanted: (from, { detail }) => session.traceSender.onDetailWanted(from, detail),
     keyframeWanted: (from) => session.traceSender.onKeyframeWanted(from),
@@ -117,6 +122,7 @@ export function catchUpMessagesOf(session: RoomSession, peer: MemberId): readonl
     ...session.floodReports.catchUpMessages(),
     ...session.files.catchUpMessages(),
     ...(session.isSecret ? [] : session.forensics.catchUpMessages()),
+    ...session.clockStop.catchUpMessages(),
     ...session.ends.catchUpMessages(),
     ...session.writer.idle.catchUpMessages(),
   ];

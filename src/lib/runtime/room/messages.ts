@@ -13,6 +13,7 @@ import { clusterIdSchema } from '#runtime/host/wire.ts';
 import type { Activity } from './activity.ts';
 import { floodReportSchema } from './guard/flood-reports.ts';
 import { botsMax, signedRoomConfigSchemaOf } from './config/room-config.ts';
+import { deskMessageSchemas } from './desk/messages.ts';
 import { deviceReportSchema } from './entry/device-report.ts';
 import { shareKeySchema } from './accountability/bls-share-keys.ts';
 import { slotsPerAnswerMax } from './accountability/divergence-detector.ts';
@@ -180,6 +181,7 @@ export const roomMessageSchema = v.variant('type', [
     grounds: v.unknown(),
     contents: contentsSchema,
   }),
+  ...deskMessageSchemas,
   ...gossipMessageSchemas,
   ...stateMessageSchemas,
   ...groupMessageSchemas,
@@ -243,6 +245,8 @@ export const machineReportSchema = v.strictObject({
   lag: v.nullable(lagReportSchema),
   /** The number of messages that wait for the replica. It is reported only while the room is frozen. */
   waiting: v.optional(integerSchema),
+  /** The number of messages that its desk holds. Present while there are any. */
+  held: v.exactOptional(integerSchema),
   /** Writes that a lying disk has acknowledged but not stored. Present while there are any, and after their loss. */
   unstored: v.exactOptional(unstoredWritesSchema),
 });

@@ -9,6 +9,7 @@ import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import type { EntryWriters } from '#runtime/tab/worker-messages.ts';
 import type { ProvedFork } from './accountability/evidence-archive.ts';
 import type { RoomConfigUpdate } from './config/config-store.ts';
+import type { CountedDeed } from './desk/messages.ts';
 import type { ReplicaControlsEvent } from './member-replica-controls.ts';
 import type { EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import type { SummarizedStep } from '#runtime/host/trace.ts';
@@ -41,6 +42,10 @@ export type SessionEvent =
     }
   /** The store of another replica, although this tab has one. No screen shows it: a facilitator learns its writers. */
   | { readonly type: 'otherStore'; readonly from: ReplicaId; readonly report: StoreReport }
+  /** The view of this member's message desk has changed. */
+  | { readonly type: 'desk' }
+  /** What a seat says that it has done at its desk. */
+  | { readonly type: 'deed'; readonly from: ReplicaId; readonly deed: CountedDeed }
   | ReplicaControlsEvent
   | SettledCommand
   | Extract<EpochEvent, { type: 'watched' }>

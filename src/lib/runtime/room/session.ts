@@ -14,6 +14,7 @@ import {
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
+import type { RoomTime } from '#runtime/tab/worker-messages.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { periodicCheckSlackMs, type Clock } from '#runtime/platform/clock.ts';
 import {
@@ -29,6 +30,8 @@ import { DevicePairing } from './config/device-pairing.ts';
 import { MemberReplicaControls } from './member-replica-controls.ts';
 import { RoomForensics } from './accountability/forensics.ts';
 import { ShareKeyCollector } from './accountability/share-key-collector.ts';
+import { ClockStop } from './desk/clock-stop.ts';
+import { RoomDesk } from './desk/room-desk.ts';
 import { DeviceReporter, type DeviceReport } from './entry/device-report.ts';
 import { BaseStateStore } from './epoch/base-state-store.ts';
 import { EpochEndReports } from './epoch/epoch-end-reports.ts';
@@ -129,6 +132,8 @@ export class RoomSession implements RoomHandle {
   readonly controls: MemberReplicaControls;
   readonly files: RoomFiles;
   readonly freeze: RoomFreeze;
+  readonly clockStop: ClockStop;
+  readonly desk: RoomDesk;
   readonly writer: RoomWriter;
   readonly orderSender: OrderSender;
   readonly lieRepeater: LieRepeater;
@@ -144,6 +149,10 @@ export class RoomSession implements RoomHandle {
   #left = false;
   #isSecret = false;
   readonly #changed = (): void => this.#emit({ type: 'changed' });
+  readonly #timeChanged = (): void => {
+    this.run?.setTime(this.time);
+    this.#changed();
+  };
 
   constructor(options: SessionOptions) {
     const { mesh, clock, seat, activities } = options;
@@ -203,10 +212,9 @@ export class RoomSession implements RoomHandle {
       facilitators: () => this.trustedFacilitators,
       run: () => this.run,
     });
-    this.freeze = new RoomFreeze(clock, (frozen) => {
-      this.run?.setFrozen(frozen);
-      this.#changed();
-    });
+    this.freeze = new RoomFreeze(clock, this.#timeChanged);
+    this.clockStop = new ClockStop(this, { isGroup: !!options.group, changed: this.#timeChanged });
+    this.desk = new RoomDesk(this, emit);
     this.writer = new RoomWriter(this, this.#changed);
     this.orderSender = new OrderSender(this);
     this.lieRepeater = new LieRepeater(this);
@@ -355,8 +363,13 @@ export class RoomSession implements RoomHandle {
     return this.moderation.nameOf(member);
   }
 
+  get time(): RoomTime {
+    if (this.freeze.frozen) return 'frozen';
+    return this.clockStop.holders.length > 0 ? 'stopped' : 'running';
+  }
+
   get isFrozen(): boolean {
-    return this.freeze.frozen;
+    return this.time !== 'running';
   }
 
   get isSecret(): boolean {
@@ -386,7 +399,7 @@ export class RoomSession implements RoomHandle {
   }
 
   /** Broadcasts a message to all other members. Screens may send only these types. */
-  broadcast(message: Extract<RoomMessage, { type: 'lookBack' | 'stepped' | 'invitation' }>): void {
+  broadcast(message: Extract<RoomMessage, { type: 'lookBack' | 'invitation' }>): void {
     this.router.broadcast(message);
   }
 
@@ -405,6 +418,7 @@ export class RoomSession implements RoomHandle {
     const isLinked = this.links.isUp(id);
     if (update.present) this.relays.arrived(id);
     this.presence.onServerReport(id, { ...update, isLinked });
+    this.clockStop.update();
   }
 
   /** Says goodbye and stops everything. */
@@ -530,6 +544,7 @@ export class RoomSession implements RoomHandle {
     if (roomConfig.genesis) this.#enter(roomConfig.genesis.genesis);
     if (!roomConfig.lies) this.controls.stopLying();
     this.freeze.apply(roomConfig);
+    this.clockStop.update();
     this.pairing.followFacilitators();
     this.#emit({ type: 'roomConfig', ...event });
     const otherSide = otherPartitionSide(roomConfig.partition, this.id);
@@ -549,7 +564,7 @@ export class RoomSession implements RoomHandle {
     this.seatClaims.begin(run);
     this.linearizability = new LinearizabilityCheck(this.id, this, run, this.#options);
     this.forensics.begin(run);
-    run.setFrozen(this.freeze.frozen);
+    run.setTime(this.time);
     run.setDevice(this.controls.device);
     const { carried } = genesis;
     if (carried) this.baseStates.serve(carried.state);
@@ -575,10 +590,15 @@ export class RoomSession implements RoomHandle {
         }
         return;
       case 'condition':
-      case 'waiting':
-        if (event.type === 'condition') this.machine = event.state;
+        this.machine = event.state;
+        if (['crashed', 'halted'].includes(event.state.condition)) this.desk.onReplicaDown();
         this.reporter.report();
         return this.#changed();
+      case 'desk':
+      case 'deed':
+      case 'receipt':
+      case 'waiting':
+        return this.desk.onReplicaEvent(event);
       case 'unstored':
         // Tell the others at once about the first unstored write. Later counts go with the regular report.
         return this.reporter.reportChange((event.unstored?.writes ?? 0) > 1 ? 'own screen' : 'all');
@@ -636,6 +656,7 @@ export class RoomSession implements RoomHandle {
     this.facilitatorPresence.tick();
     this.invitations.tick();
     this.pairing.tick();
+    this.clockStop.tick();
     this.writer.tick();
     this.orderSender.tick();
     this.presence.remind();

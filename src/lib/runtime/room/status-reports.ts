@@ -66,6 +66,7 @@ export function buildMachineReport(
   lag: TabLagReport | null,
 ): MachineReport {
   const { unstored } = run.lostWrites;
+  const { waiting, held } = run.counts;
   return {
     type: 'machine',
     cluster: run.setting.cluster,
@@ -73,7 +74,8 @@ export function buildMachineReport(
     incarnation: run.machine?.incarnation ?? 0,
     ...settings,
     lag,
-    ...(run.waiting && { waiting: run.waiting.total }),
+    ...(waiting !== null && { waiting }),
+    ...(held > 0 && { held }),
     ...(unstored && { unstored }),
   };
 }

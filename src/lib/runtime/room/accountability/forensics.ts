@@ -5,9 +5,11 @@
 import * as v from 'valibot';
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { declaredLies, ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import { deskLie, deskLieId } from '#protocols/shared/checking/desk-act.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
 import { transcriptLines } from '#protocols/shared/kit/evidence/transcript.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MaybePromise } from '#runtime/host/crypto/signer.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
@@ -53,6 +55,10 @@ const twin: Behaviour = { what: genericLie.twin, to: null, with: [], when: null 
 
 const sourceIn = (behaviours: readonly Behaviour[]): string | undefined =>
   behaviours.find(({ what }) => what === ownLieId)?.source;
+
+/** The lies that wrap the core. An edit at the desk needs none. */
+const withoutEdits = (behaviours: readonly Behaviour[]): readonly Behaviour[] =>
+  behaviours.filter(({ what }) => what !== deskLieId);
 
 export interface ForensicsOptions {
   readonly self: MemberId;
@@ -163,13 +169,23 @@ export class RoomForensics {
   behave(behaviours: readonly Behaviour[]): void {
     const machine = this.#run?.machine;
     if (!machine) return;
-    machine.behave(behaviours);
+    const wrapping = withoutEdits(behaviours);
+    // New wrappers would forget what the old ones have done, and tell two words again.
+    const isOnlyEdits =
+      behaviours.length !== this.lying.length && isSame(wrapping, withoutEdits(this.lying));
+    if (!isOnlyEdits || behaviours.length === 0) machine.behave(wrapping);
     const source = sourceIn(behaviours);
     if (source !== undefined && source !== sourceIn(this.lying)) {
       this.ownLie = { source, sent: [], failure: null };
     }
     this.lying = behaviours;
     this.#declareLies();
+  }
+
+  /** Declares that this tab's person has edited a message. The declaration lasts until the next {@link behave} without it. */
+  declareEdit(): void {
+    if (!this.lying.some(({ what }) => what === deskLieId)) this.behave([...this.lying, deskLie]);
+    this.#declareFirstLie();
   }
 
   /** Disables a custom lie that has failed, so that a restart does not run it again. Returns whether one was active. */

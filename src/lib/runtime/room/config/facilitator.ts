@@ -174,6 +174,18 @@ export class Facilitator {
     return this.#update(() => ({ frozen: this.#session.clock.wallClock(), byHand: true }));
   }
 
+  /** Whether a message that is held at a desk stops all clocks. */
+  allowClockStops(clockStops: boolean): Promise<void> {
+    return this.#update(() => ({ clockStops }));
+  }
+
+  /** Starts the clocks that desks have stopped. The messages stay held. */
+  startClocks(): Promise<void> {
+    return this.#update(({ clockStarts = 0 }) => ({
+      clockStarts: nextConfigCounterValue(clockStarts),
+    }));
+  }
+
   /** Cuts all links between two sides, until the next partition, healing or epoch. `null` ends only this cut. */
   partition(partition: PartitionSides | null): Promise<void> {
     return this.#update(() => ({ partition }));

@@ -88,8 +88,8 @@ export type NextEpoch = v.InferOutput<typeof nextEpochSchema>;
 export const botNameSchema = v.pipe(v.string(), v.regex(/^Bot \d{1,3}$/));
 
 /**
- * All fields but `activities`, whose schema depends on the room's list. Seats store the room config, so a change here
- * needs a new version of `storedFormats.seatDisk`.
+ * All fields but `activities`, whose schema depends on the room's list. Seats store the room config, so any change but
+ * a new optional field needs a new version of `storedFormats.seatDisk`.
  */
 const roomConfigEntries = {
   room: roomCodeFieldSchema,
@@ -112,6 +112,10 @@ const roomConfigEntries = {
   frozen: v.nullable(integerSchema),
   /** Whether people deliver messages and let timers expire by hand during this freeze. */
   byHand: v.boolean(),
+  /** Whether a message that is held at a desk stops all clocks. Absent until a facilitator chooses (desk/clock-stop.ts). */
+  clockStops: v.exactOptional(v.boolean()),
+  /** A counter that changes whenever a facilitator starts the clocks that desks have stopped. Absent for 0. */
+  clockStarts: v.exactOptional(integerSchema),
   /** A counter that changes with each "heal all". Every member then clears the faults of its links. */
   heals: integerSchema,
   /** Counts bulk removals, including those by roll call. Each is followed by an epoch without the removed seats. */

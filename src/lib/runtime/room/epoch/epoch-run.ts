@@ -6,7 +6,11 @@ import type { ReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
-import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
+import {
+  faultlessDevice,
+  type DeviceSettings,
+  type RoomDeskCommand,
+} from '#runtime/controls/actions.ts';
 import type { HistoryPage } from '#runtime/tab/client/client-history.ts';
 import { ClientMachine, type ClientMachineEvent } from '#runtime/tab/client/client-machine.ts';
 import {
@@ -16,8 +20,13 @@ import {
   ReplicaMachine,
 } from '#runtime/tab/replica/replica-machine.ts';
 import type { ClientLoadOptions } from '#runtime/tab/client/load.ts';
-import type { ManualStep, WaitingInput } from '#runtime/tab/replica/waiting-input.ts';
-import type { EpochConfig, ClientLoadReport } from '#runtime/tab/worker-messages.ts';
+import type { DeskWatch } from '#runtime/tab/desk-view.ts';
+import type {
+  EpochConfig,
+  ClientLoadReport,
+  RoomTime,
+  WaitingCounts,
+} from '#runtime/tab/worker-messages.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { refetchCode } from '#runtime/platform/code-schedule.ts';
 import { epochSettingOf, protocolVersionProblem, type Genesis } from './genesis.ts';
@@ -56,6 +65,8 @@ interface EpochParts {
   readonly files: Pick<RoomFiles, 'sourceIn'>;
 }
 
+const nothingWaiting: WaitingCounts = { waiting: null, held: 0 };
+
 type BaseLoader = (stopped: AbortSignal) => Promise<StoreSnapshot | null>;
 
 export class EpochRun {
@@ -68,8 +79,8 @@ export class EpochRun {
   readonly lostWrites: LostWriteTracker;
   /** This tab's replica; `null` if the tab has none, or until the epoch's initial state has arrived. */
   machine: ReplicaMachine | null = null;
-  /** The input that waits for the frozen replica; `null` unless the room is frozen and the replica is up. */
-  waiting: WaitingInput | null = null;
+  /** The messages that a freeze or the desk keeps back. */
+  counts = nothingWaiting;
   /** Aborted when the epoch is over for this tab. */
   readonly #over = new AbortController();
   readonly #platform: MemberPlatform;
@@ -83,7 +94,8 @@ export class EpochRun {
   #loadBase: BaseLoader | null = null;
   #base: StoreSnapshot | null = null;
   readonly #codeRestarts = { replica: 0, client: 0 };
-  #frozen = false;
+  #time: RoomTime = 'running';
+  #deskWatch: DeskWatch | null = null;
   #device = faultlessDevice;
   #watched: readonly string[] = [];
 
@@ -158,7 +170,8 @@ export class EpochRun {
       { self, publicKey, secretKey, epoch: this.setting, base: state },
       (event) => this.#onMachineEvent(event),
     );
-    this.machine.setFrozen(this.#frozen);
+    this.machine.setTime(this.#time);
+    this.machine.watchDesk(this.#deskWatch);
     this.machine.setDevice(this.#device);
     this.machine.watch(this.#watched);
     await this.restart();
@@ -200,10 +213,11 @@ export class EpochRun {
     return this.#client.history(first);
   }
 
-  setFrozen(frozen: boolean): void {
-    this.#frozen = frozen;
-    this.machine?.setFrozen(frozen);
-    this.#client.setFrozen(frozen);
+  setTime(time: RoomTime): void {
+    if (time === this.#time) return;
+    this.#time = time;
+    this.machine?.setTime(time);
+    this.#client.setFrozen(time !== 'running');
   }
 
   setDevice(device: DeviceSettings): void {
@@ -218,9 +232,14 @@ export class EpochRun {
     this.machine?.watch(prefixes);
   }
 
-  step(step: ManualStep): void {
-    if (step.type === 'retry') this.#client.retry();
-    else this.machine?.step(step);
+  watchDesk(watch: DeskWatch | null): void {
+    this.#deskWatch = watch;
+    this.machine?.watchDesk(watch);
+  }
+
+  actAtDesk(command: RoomDeskCommand): void {
+    if (command.type === 'retry') this.#client.retry();
+    else this.machine?.actAtDesk(command);
   }
 
   /** Whether the worker that gets messages of this type can take another one of `from`. */
@@ -266,7 +285,7 @@ export class EpochRun {
   #onMachineEvent(event: ReplicaMachineEvent): void {
     if (event.type === 'condition') return this.#onCondition(event.state);
     if (event.type === 'codeMissing') return void this.#restartReplicaWithCode();
-    if (event.type === 'waiting') this.waiting = event.waiting;
+    if (event.type === 'waiting') this.counts = event;
     if (event.type === 'unstored') this.lostWrites.report(event.unstored);
     this.#emit(event);
     if (event.type === 'send' && event.recorded !== '') this.#record(event.recorded);
@@ -304,7 +323,7 @@ export class EpochRun {
     }
     if (state.condition === 'crashed' || state.condition === 'halted') {
       this.#client.connect(null);
-      this.waiting = null;
+      this.counts = nothingWaiting;
       this.#incarnations.end('crashed');
       this.lostWrites.crashed();
     }

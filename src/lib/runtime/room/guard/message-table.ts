@@ -64,6 +64,11 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
   // An honest tab sends one of these for a press, at most two a second for a slider, and five over each new link.
   active: { from: all, kB: 0.1, rate: [8, 1], travels: 'newest' },
 
+  // The message desk. A tab sends 8 receipts a second to one peer (32 at once), 4 lists of deeds and 20 claims.
+  receipt: { from: seats, kB: 4, rate: [20, 80], travels: 'to one' },
+  deeds: { from: seats, kB: 16, rate: [8, 128], travels: 'to all' },
+  clockStop: { from: seats, kB: 0.2, rate: [40, 8], travels: 'to all' },
+
   // Traces. `detailWanted` follows a user's button press. A screen asks for a keyframe at most once a second.
   detailWanted: { from: all, kB: 0.1, rate: [30, 3], travels: 'link' },
   keyframeWanted: { from: all, kB: 0.1, rate: [2, 1], travels: 'link' },

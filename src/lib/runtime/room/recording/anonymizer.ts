@@ -13,6 +13,7 @@ import {
 import { commandOps, fieldsOf } from '#protocols/shared/contract/service/commands.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import { deskLieId } from '#protocols/shared/checking/desk-act.ts';
 import type { Genesis } from '../epoch/genesis.ts';
 import type { IncarnationHeader, SavedRunLine } from './saved-run-format.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
@@ -25,7 +26,7 @@ const hostFields =
   `type from message timer elapsedTicks requests operation instance value to voters learners answer
   incarnation ticksMin ticksMax index command result reply note job`.split(/\s+/);
 const hostTypes =
-  `start receive unverified timeout wake request operate answer propose toss transferLeadership
+  `start edit receive unverified timeout wake request operate answer propose toss transferLeadership
   changeMembership persist send setTimer cancelTimer apply restore take reply ask note flip flipped`.split(
     /\s+/,
   );
@@ -224,5 +225,6 @@ async function vocabularyOf(name: RoomProtocolName): Promise<Vocabulary> {
   read(resultSchema, 'result');
   if (!isBuiltIn(name)) return { fields, lies: [], bugs: [] };
   const { behaviours, bugs } = await protocolNamed(name).harness();
-  return { fields, lies: behaviours.map(({ id }) => id), bugs: bugs.map((bug) => bug.name) };
+  const lies = [...behaviours.map(({ id }) => id), deskLieId];
+  return { fields, lies, bugs: bugs.map((bug) => bug.name) };
 }

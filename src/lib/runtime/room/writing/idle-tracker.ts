@@ -18,7 +18,7 @@ export const announceEveryMs = 5_000;
 const repeatEveryMs = 500;
 
 /**
- * The kind of a user's action. An `input` belongs to a protocol without a log, and a `lie` has two words. A `fault` is
+ * The kind of a user's action. An `input` belongs to a protocol without a log, and a `lie` has two words or is an edit. A `fault` is
  * any other change to a replica, a repair too.
  */
 const subjectSchema = v.picklist(['anything', 'input', 'write', 'lie', 'fault']);
@@ -32,6 +32,8 @@ function subjectOf(action: ReplicaAction): Subject {
       return action.operation.type === 'propose' ? 'input' : 'anything';
     case 'behave':
       return action.behaviours.at(-1)?.words ? 'lie' : 'fault';
+    case 'desk':
+      return action.command.type === 'send' ? 'lie' : 'anything';
     default:
       return 'fault';
   }

@@ -129,9 +129,9 @@ export class RoomWriter {
   }
 
   get #takesTurns(): boolean {
-    const { roomConfig, freeze } = this.#session;
+    const { roomConfig, isFrozen } = this.#session;
     if (this.#isClosed || !this.#epoch?.hasStarted || !this.#epoch.run.seated) return false;
-    return this.state === 'on' && !freeze.frozen && !roomConfig?.next;
+    return this.state === 'on' && !isFrozen && !roomConfig?.next;
   }
 
   get #now(): number {

@@ -4,7 +4,11 @@
  * file picks the most important one, and reading-time.ts shows it long enough to be read.
  */
 import { isCorroborated } from '#runtime/room/corroboration.ts';
-import { describeClusterChange, describeFreeze } from '#ui/cluster/status/status-text.ts';
+import {
+  clockStopEndText,
+  describeClusterChange,
+  describeFreeze,
+} from '#ui/cluster/status/status-text.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 import { calmLine } from './calm-line.ts';
 import { type ClusterClaims, type ClusterPicture } from './claims.ts';
@@ -39,7 +43,14 @@ import {
   ownLieLine,
 } from './lie-lines.ts';
 import { type HeadlineLine, type HeadlineOffer, titleText } from './line.ts';
-import { claimantsOf, dependenceSentence, needsLeader, sentences, whyAway } from './phrases.ts';
+import {
+  claimantsOf,
+  clause,
+  dependenceSentence,
+  needsLeader,
+  sentences,
+  whyAway,
+} from './phrases.ts';
 import {
   type HeadlineContext,
   type HeadlinePicture,
@@ -141,10 +152,25 @@ function roomLine(situation: Situation, ofCluster: HeadlineLine): HeadlineLine |
     return { topic: 'cluster change', title: [change.title], reason, tone: 'warning', why };
   }
   const frozen = picture.seats.filter(({ condition }) => condition === 'frozen');
-  if (!(room ? room.frozen : isCorroborated(frozen))) return null;
+  if (!(room ? room.frozen : isCorroborated(frozen))) return clockStopLine(situation, ofCluster);
   const note = room ? describeFreeze(room) : { title: 'The room is frozen.', reason: '' };
   const reason = sentences(standing, note.reason);
   return { topic: 'frozen', title: [note.title], reason, tone: 'plain', why: whys.frozen };
+}
+
+/** The results of an edit come while its sender may still hold messages, and matter more than the clocks. */
+const resultTopics: readonly HeadlineLine['topic'][] = ['harm', 'conviction'];
+
+/** The headline while message desks stop the clocks. */
+function clockStopLine(situation: Situation, ofCluster: HeadlineLine): HeadlineLine | null {
+  const holders = situation.picture.seats.filter(({ stopsClocks }) => stopsClocks);
+  if (holders.length === 0) return null;
+  const stop = `${clause(situation, holders, ['has stopped', 'have stopped'])} the clocks.`;
+  if (resultTopics.includes(ofCluster.topic))
+    return { ...ofCluster, reason: sentences(stop, fitBeside(situation, stop, ofCluster.reason)) };
+  const isNews = !['calm', 'links'].includes(ofCluster.topic);
+  const reason = sentences(isNews && titleText(ofCluster), clockStopEndText);
+  return { topic: 'frozen', title: [stop], reason, tone: 'plain', why: whys.clocksStopped };
 }
 
 /** A phone has room for a reason of so many characters. */
@@ -197,6 +223,8 @@ function faultsKeyOf(situation: Situation): string {
     whyAway(situation, seat),
     seat.liar,
     deviceFaults(seat),
+    Boolean(seat.held),
+    seat.stopsClocks,
   ]);
   return JSON.stringify([ofSeats, faultyLinks, liar?.doing, liar?.waitsFor]);
 }

@@ -186,7 +186,7 @@ export function standsStill(situation: Situation): boolean {
   for (let agoMs = standstillMs; agoMs >= 0; agoMs -= standstillStepMs) {
     const before = pictureBefore(situation, agoMs);
     if (!before || clusterCommitIndex(before.seats) < committed) return false;
-    const isFrozen = before.seats.some(({ condition }) => condition === 'frozen');
+    const isFrozen = before.seats.some((seat) => seat.condition === 'frozen' || seat.stopsClocks);
     if (isFrozen || !hasWaitingCommand(before, committed)) return false;
   }
   return true;

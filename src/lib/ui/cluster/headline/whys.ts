@@ -70,6 +70,10 @@ export const whys = {
     lesson: 'keep-them-from-deciding',
     text: 'All clocks stand still, and all messages wait. For the replicas this is only a slow network, so nothing that is committed is in danger.',
   },
+  clocksStopped: {
+    lesson: 'keep-them-from-deciding',
+    text: 'A person needs longer to edit a message than a timeout allows. So all clocks stand still while the message is held, and other messages travel. A real attacker is a program, and needs no such help.',
+  },
   clusterChange: {
     lesson: 'who-counts',
     text: 'The next cluster starts with the data of this one. So this one must first agree on its last command, and that needs a quorum like any other commit.',

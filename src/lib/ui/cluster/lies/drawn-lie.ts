@@ -6,6 +6,7 @@
  */
 import type { AnyOutline, RoomProtocolName } from '#protocols/registry.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import { deskLieId } from '#protocols/shared/checking/desk-act.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import {
   type LogPosition,
@@ -221,14 +222,19 @@ function newForkIn(scene: LieScene): ScheduledFork | null {
 const isDrawable = (lie: KnownLie): boolean =>
   lie.source !== 'report' || reportedVersionsOf(lie.report, lie.liar).length > 0;
 
+const isEdit = (lie: KnownLie): boolean => lie.source === 'report' && lie.report.what === deskLieId;
+
 /** A proof replaces an unproven lie at once. The liar's report is preferred to the logs, because it has all receivers. */
 function chooseLie(
   running: ScheduledLie | null,
   fresh: readonly KnownLie[],
   now: number,
 ): ScheduledLie | null {
-  const mayFollow = ({ liar, source }: KnownLie): boolean => {
+  const mayFollow = (next: KnownLie): boolean => {
+    const { liar, source } = next;
     if (!running || (source === 'proof' && running.lie.source !== 'proof')) return true;
+    // An edit replaces an earlier report that has had no result, such as that of a refused forgery.
+    if (isEdit(next) && running.lie.source === 'report' && !running.logged) return true;
     // New words for the same victims change no declaration, so only the logs show that the liar has gone on.
     if (liar === running.lie.liar) return source === 'logs' && running.logged !== null;
     return now >= running.since + lieDrawnMsMin;

@@ -17,6 +17,7 @@ import {
   describeFaultDeclaration,
 } from '#ui/cluster/model/events/evidence-views.ts';
 import { type Behaviour, ownLieId } from '#protocols/shared/checking/behaviour.ts';
+import { deskLieId } from '#protocols/shared/checking/desk-act.ts';
 import { isDeclaredFaulty, liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
 import { partitionSideWith } from '#ui/cluster/model/partition.ts';
 import { isLeading, isVotingNow, isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
@@ -243,13 +244,18 @@ function recentVersionsOf(lies: readonly NumberedLie[], liar: MemberId): readonl
 }
 
 const ownLie: LieDescription = { id: ownLieId, title: 'Tell your own lie', waitsFor: 'message' };
+const editing: LieDescription = {
+  id: deskLieId,
+  title: 'Edit messages by hand',
+  waitsFor: 'nothing',
+};
 
 function describeLying(
   lying: readonly Behaviour[],
   self: MemberId,
   { menu, firstLies, seats, cluster: { genesis } }: ForensicsInput,
 ): Pick<LiarView, 'titles' | 'doing' | 'isTold' | 'waitsFor' | 'press' | 'outOfTurn'> {
-  const kinds = lying.map(({ what }) => [...menu, ownLie].find(({ id }) => id === what));
+  const kinds = lying.map(({ what }) => [...menu, ownLie, editing].find(({ id }) => id === what));
   const titles = kinds.map((kind) => kind?.title ?? '');
   const newest = kinds.at(-1);
   if (!newest) return { titles, doing: '', isTold: false, waitsFor: null };

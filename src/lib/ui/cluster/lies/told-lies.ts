@@ -3,6 +3,7 @@
  * victim could get it. Until then, screens say what it waits for, and draw nothing.
  */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import { deskLieId } from '#protocols/shared/checking/desk-act.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { LieReportMessage, NumberedLie } from '#runtime/tab/worker-messages.ts';
@@ -44,7 +45,7 @@ function wordsIn(lie: NumberedLie): NumberedLie | [] {
   return sent.length > 0 ? { ...lie, sent, instead: lie.instead.filter(isAboutSlot) } : [];
 }
 
-/** For each lie of one replica, the first report that has reached a victim. */
+/** For each lie of one replica, the first report that has reached a victim. Each edit by hand is a new lie. */
 export class FirstLies {
   reports: readonly NumberedLie[] = [];
   #lying: readonly Behaviour[] = [];
@@ -63,6 +64,7 @@ export class FirstLies {
       const known = this.#lying.some((old) => isSame(old, behaviour)) ? this.reports : [];
       const all = [...known, ...(words ? told.flatMap(wordsIn) : told)];
       const reports = all.filter((lie) => lie.what === what);
+      if (what === deskLieId) return reports.at(-1);
       return reports.find(({ victims }) => victims.some((id) => id !== ownClient)) ?? reports[0];
     };
     this.reports = [...new Set(lying.flatMap((behaviour) => firstOf(behaviour) ?? []))];

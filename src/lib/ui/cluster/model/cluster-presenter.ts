@@ -152,6 +152,12 @@ export class ClusterPresenter {
       case 'doubt':
         this.logger.forensics(event);
         break;
+      case 'deed':
+        this.logger.deed(event);
+        break;
+      case 'clockStop':
+        this.logger.clockStop(before.clockHolders, event.holders);
+        break;
       case 'proposal':
         this.proposals.addProved(event);
         break;
@@ -281,9 +287,10 @@ export class ClusterPresenter {
 
 /** Whether `update` changes nothing on the screen: it has only heartbeats, or an unchanged machine report. */
 function isRepeated(update: SeatUpdate, cluster: ClusterState): boolean {
-  const { summary, condition, settings, waiting, unstored } = seatIn(cluster, update.from);
+  const { summary, condition, settings, waiting, held, unstored } = seatIn(cluster, update.from);
   if (update.type === 'steps') return summary !== null && update.batch.events.every(isHeartbeat);
   if (update.type !== 'machine' || (update.report.waiting ?? 0) !== waiting) return false;
+  if ((update.report.held ?? 0) !== held) return false;
   if (!isSame(update.report.unstored ?? null, unstored)) return false;
   return (
     update.report.condition === condition && isSame(replicaSettingsOf(update.report), settings)

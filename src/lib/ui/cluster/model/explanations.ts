@@ -22,6 +22,11 @@ export function explainPendingCommand(
     const text = 'Time stands still, so the messages about this command wait too.';
     return { lesson: 'keep-them-from-deciding', text };
   }
+  if (seats.some(({ stopsClocks }) => stopsClocks)) {
+    const text =
+      'A message is held and all clocks stand still, so no timeout can help this command.';
+    return { lesson: 'keep-them-from-deciding', text };
+  }
   const file = !isBuiltIn(protocol) && blockingFileOf(failingFilesOf(seats), seats, quorum);
   if (file) {
     const whose = file.seat.mine ? 'Your' : `${bidiIsolate(file.seat.name)}’s`;

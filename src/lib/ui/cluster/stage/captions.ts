@@ -37,6 +37,7 @@ export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolUi)
   if (seat.liar) parts.push(liarLabels[seat.liar]);
   parts.push(...deviceFaultTexts(seat));
   if (seat.waiting) parts.push(`${seat.waiting} waiting`);
+  if (seat.held) parts.push(`holds ${pluralize(seat.held, 'message')}`);
   if (summary !== null) {
     if (!screen.isUnordered) parts.push(`${words.era} ${eraOf(summary)}`);
     const write = lastWriteOf(seat);

@@ -7,7 +7,9 @@
   import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import { describeClockStop } from '#ui/cluster/model/events/desk-texts.ts';
   import {
+    clockStopEndText,
     describeClusterChange,
     describeFacilitatorAbsence,
     describeFreeze,
@@ -26,9 +28,16 @@
     readonly isWall?: boolean;
   }
   const { header, actions, hasHeadline = false, isWall = false }: Props = $props();
-  const { absence, goneBots, frozenUntil, isByHand, mayMove } = $derived(header.facilitation);
+  const { absence, goneBots, frozenUntil, isByHand, mayMove, clockHolders } = $derived(
+    header.facilitation,
+  );
   const change = $derived(hasHeadline ? null : describeClusterChange(header));
-  const freeze = $derived(hasHeadline || frozenUntil === null ? null : describeFreeze(header));
+  const freeze = $derived.by(() => {
+    if (hasHeadline) return null;
+    if (frozenUntil !== null) return describeFreeze(header);
+    if (clockHolders.length === 0) return null;
+    return { title: `${describeClockStop(clockHolders)}.`, reason: clockStopEndText };
+  });
 </script>
 
 {#if header.problem !== ''}<p class="note problem row wrap" role="alert">

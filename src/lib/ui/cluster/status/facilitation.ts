@@ -76,6 +76,9 @@ export interface FacilitationView {
   readonly frozenUntil: number | null;
   /** Whether people take the steps of their replicas by hand during this freeze. */
   readonly isByHand: boolean;
+  /** Whether a message that is held at a desk stops all clocks, and the names of those who stop them now. */
+  readonly mayStopClocks: boolean;
+  readonly clockHolders: readonly string[];
 }
 
 /** The actions for moving to a new room, once all facilitators of this one are gone. */
@@ -123,6 +126,8 @@ export function facilitationOf({
     isBetweenEpochs: end !== null && clock.now() - end.receivedAt >= shownAfterMs,
     frozenUntil: freeze.until,
     isByHand: freeze.isByHand,
+    mayStopClocks: session.clockStop.isAllowed,
+    clockHolders: session.clockStop.holders.map((id) => memberNameTag(id)),
   };
 }
 

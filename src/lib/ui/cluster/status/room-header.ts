@@ -143,7 +143,7 @@ export function roomHeaderOf(
     facilitator: mayOrder,
     facilitatorName: facilitator,
     facilitation,
-    frozen: session.isFrozen,
+    frozen: session.freeze.frozen,
     locked: session.door.entry === 'locked',
     lies: roomConfig?.lies ?? true,
     writing: session.writer.state,

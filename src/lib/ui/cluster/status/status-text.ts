@@ -1,5 +1,6 @@
 /** The status of a room in words. */
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
+import { clocksStoppedMsMax } from '#runtime/controls/actions.ts';
 import { freezeMsMax } from '#runtime/room/config/room-config.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatClockTime, formatDuration, formatElapsed } from '#ui/base/kit/text/durations.ts';
@@ -125,6 +126,9 @@ export function describeFreeze(header: RoomHeader): RoomHoldup {
   const end = formatClockTime(frozenUntil ?? 0);
   return { title, reason: `Clocks and messages wait until ${who}, or until ${end}.` };
 }
+
+/** Says how long a message desk can stop the clocks. */
+export const clockStopEndText = `They run again when no message is held, or after ${formatDuration(clocksStoppedMsMax)}.`;
 
 /**
  * Says how many more faults the cluster tolerates.

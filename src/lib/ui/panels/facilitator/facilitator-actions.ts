@@ -54,6 +54,10 @@ export interface FacilitatorActions
   freeze(frozen: boolean): Promise<void>;
   /** Lets every user step their own replica by hand, until the next call of `freeze`. */
   playByHand(): Promise<void>;
+  /** Sets whether a message that is held at a desk stops all clocks. */
+  allowClockStops(allowed: boolean): Promise<void>;
+  /** Starts the clocks that desks have stopped. */
+  startClocks(): Promise<void>;
   /** Cuts all links between the two sides. `null` joins them again; the faults that people have set stay. */
   partition(sides: PartitionSides | null): Promise<void>;
   healAll(): Promise<void>;
@@ -143,6 +147,8 @@ export function facilitatorActionsOf(
     ...groupActionsOf(handle),
     freeze: (frozen) => facilitator.freeze(frozen),
     playByHand: () => facilitator.playByHand(),
+    allowClockStops: (allowed) => facilitator.allowClockStops(allowed),
+    startClocks: () => facilitator.startClocks(),
     partition: (sides) => facilitator.partition(sides),
     healAll: () => facilitator.healAll(),
     dropRemovedSeats: () => starter.dropRemovedSeats(),

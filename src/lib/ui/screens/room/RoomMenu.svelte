@@ -31,7 +31,7 @@
   const { view, actions, tools, offersKeepWriting, offersInvite, menuItems, onSheet }: Props =
     $props();
   const { header, seatTransfers } = $derived(view);
-  const { isByHand } = $derived(header.facilitation);
+  const { isByHand, mayStopClocks, clockHolders } = $derived(header.facilitation);
   const timeTravel = getTimeTravel();
   const isPast = $derived(timeTravel().picture !== null);
   const people = getPeopleSheetOpener();
@@ -81,12 +81,27 @@
             <Text value={isByHand ? 'Take time back' : 'Hand time over'} />
           </button>
         {/if}
+        {#if clockHolders.length > 0}
+          <button type="button" title="The messages stay held" onclick={actions.startClocks}>
+            <Icon name="play" />Start the clocks
+          </button>
+        {/if}
         {@render opens('epoch', 'epoch', 'Change the cluster…')}
         <button type="button" onclick={actions.healAll}>
           <Icon name="heal" />Heal all links, clocks and disks
         </button>
         <button type="button" onclick={() => actions.allowLies(!header.lies)}>
           <Icon name="mask" /><Text value={header.lies ? 'Forbid lies' : 'Allow lies'} />
+        </button>
+        <button
+          type="button"
+          title="Whether all clocks stand still while somebody holds a message under “Messages”"
+          onclick={() => actions.allowClockStops(!mayStopClocks)}
+        >
+          <Icon name="pause" />
+          <Text
+            value={mayStopClocks ? 'Forbid stopping the clocks' : 'Allow stopping the clocks'}
+          />
         </button>
       </fieldset>
     </MenuGroup>

@@ -1,10 +1,9 @@
 /** What the screen of a live room shows, and what a person can do on it. Components take both as props. */
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { PendingStepsView } from '#ui/panels/controls/by-hand/pending-steps.ts';
 import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
 import type { DockedReplica } from '#ui/panels/controls/docked-replica.ts';
-import type { ManualStep } from '#runtime/tab/replica/waiting-input.ts';
+import type { DeskPanelActions, DeskPanelView } from '#ui/panels/desk/desk-panel-view.ts';
 import type { FaultAction, ReplicaControls } from '#runtime/controls/actions.ts';
 import type { SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
 import type { LinearizabilityView } from '#ui/cluster/measure/room-measurements.ts';
@@ -40,8 +39,8 @@ export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleS
   readonly steps: SpaceTimeView | null;
   /** Whether this screen gets only some of the other replicas' messages while its inspector is closed. */
   readonly isPastCoarse: boolean;
-  /** The messages and timers that wait for a manual step; `null` unless the room is played by hand. */
-  readonly pendingSteps: PendingStepsView<ManualStep> | null;
+  /** The message desk of the replica that has the dock; `null` until `watchDesk` is called, and without a seat. */
+  readonly desk: DeskPanelView | null;
   readonly split: RoomSplitView;
   readonly files: RoomFilesState;
   readonly vitals: TabHealth;
@@ -54,13 +53,12 @@ export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleS
   readonly guests: readonly GuestView[];
 }
 
-export interface RoomActions extends FacilitatorActions, RoomMoveActions, ReplicaControls {
+export interface RoomActions
+  extends FacilitatorActions, RoomMoveActions, ReplicaControls, DeskPanelActions {
   /** Gives the dock's replica card to `seat`, if that is in reach. `null` gives it back to the person's own replica. */
   readonly giveDock: (seat: ReplicaId | null) => void;
   /** Performs `action` at a replica in reach, whichever has the dock. */
   readonly performAt: (seat: ReplicaId, action: FaultAction) => void;
-  /** While the room is played by hand: delivers pending messages, or lets a timer expire. */
-  stepByHand(step: ManualStep): void;
   /** Checks whether the clients' history is linearizable. `local`: whether to include local reads. */
   startLinearizabilityCheck(local: boolean): void;
   /** Saves everything that was signed in this epoch as a file. If it cannot, the header's problem says why, and it returns `false`. */

@@ -1,6 +1,7 @@
 /** Turns a moment of a saved run into a script, so that a simulated cluster can carry on from there. */
 import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
 import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
+import { deskLie } from '#protocols/shared/checking/desk-act.ts';
 import {
   pastVersion,
   stepsAt,
@@ -117,6 +118,18 @@ async function progressAt(
   return all;
 }
 
+type PastInput = PastIncarnation['inputs'][number];
+
+/** The core takes no part in an edit at the message desk. The edit only makes an honest replica a declared liar. */
+function inputsOf(
+  event: Extract<PastInput, { event: unknown }>['event'],
+  before: readonly PastInput[],
+): PastInput[] {
+  if (event.type !== 'edit') return [{ event }];
+  const isLiar = before.findLast((input) => 'lies' in input)?.lies.length;
+  return isLiar ? [] : [{ lies: [deskLie] }];
+}
+
 async function pastsOf(
   file: Bytes,
   ids: readonly ReplicaId[],
@@ -141,7 +154,7 @@ async function pastsOf(
         inputs.push({ lies: line.behaviours.filter(({ what }) => what !== ownLieId) });
       if (line.type !== 'step') continue;
       const { received } = incarnation.marks[step++] ?? {};
-      if (step <= taken) inputs.push({ event: line.event });
+      if (step <= taken) inputs.push(...inputsOf(line.event, inputs));
       else if (received && received.from !== to && line.event.type === 'receive') {
         const hadLeft =
           received.steps > 0 && received.steps <= (newest.get(received.from)?.taken ?? 0);

@@ -11,6 +11,7 @@ import { otherPartitionSide, type PartitionSides } from '#runtime/room/config/ro
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { ConsistentCut } from '#runtime/cluster/causal-order.ts';
+import { describeClockStop, describeDeed } from './desk-texts.ts';
 import { describeFaultDeclaration } from './evidence-views.ts';
 import {
   describeForkPosition,
@@ -159,6 +160,19 @@ export class EventLogger {
         );
       }
     }
+  }
+
+  deed({ from, deed }: Extract<SessionEvent, { type: 'deed' }>): void {
+    const text = `${this.#name(from)} ${describeDeed(deed, this.#name)}`;
+    this.#report(text, deed.act === 'deliver' ? 'plain' : 'fault', [from, ...deed.peers]);
+  }
+
+  /** Logs a change of the seats that stop the clocks. */
+  clockStop(before: readonly ReplicaId[], after: readonly ReplicaId[]): void {
+    const [last] = before;
+    for (const id of after.filter((one) => !before.includes(one)))
+      this.#report(describeClockStop([this.#name(id)]), 'room', [id]);
+    if (last && after.length === 0) this.#report('The clocks run again', 'room', [last]);
   }
 
   /** Logs a fork known only from unsigned digests. Unless two sides are corroborated, the line names its source. */

@@ -33,6 +33,9 @@ export function describeOrders(update: RoomConfigUpdate, name: Name): readonly s
     orders.push('handed time to the people: they take each step');
   if (after.frozen && !after.byHand && before?.byHand) orders.push('took time back');
   if (!after.frozen && before?.frozen) orders.push('let time go on');
+  if (before && after.clockStops !== before.clockStops && after.clockStops !== undefined)
+    orders.push(`${after.clockStops ? 'allowed' : 'forbade'} stopping the clocks`);
+  if (before && after.clockStarts !== before.clockStarts) orders.push('started the clocks');
   const isSameEpoch = before?.genesis?.genesis.epoch === after.genesis?.genesis.epoch;
   if (before && after.heals !== before.heals) orders.push('healed all links, clocks and disks');
   else if (before?.partition && !after.partition && isSameEpoch)

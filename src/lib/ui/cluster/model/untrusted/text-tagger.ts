@@ -13,6 +13,7 @@ import type { UntrustedTextKind } from '#protocols/shared/contract/display/untru
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
 import { type TraceBatch, traceBatchSchema } from '#runtime/host/trace-wire.ts';
+import { deedSchema } from '#runtime/room/desk/messages.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import type {
   WriterClaim,
@@ -61,6 +62,8 @@ export class UntrustedTextTagger {
    */
   event(event: SessionEvent, { id, run }: EventSession): SessionEvent {
     if (event.type === 'store') return this.#store(event);
+    if (event.type === 'deed')
+      return { ...event, deed: this.data(deedSchema, event.deed, event.from) };
     if (event.type === 'settled')
       return { ...event, result: this.data(resultSchema, event.result, id) };
     if (event.type === 'sent') {

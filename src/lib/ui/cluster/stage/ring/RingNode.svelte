@@ -39,6 +39,7 @@
       !context.isWall,
   );
   const timer = $derived(look.state || seat.liar ? null : seat.timer);
+  const kept = $derived((seat.waiting ?? 0) + (seat.held ?? 0));
 </script>
 
 <ReplicaSign
@@ -56,8 +57,8 @@
     </svg>
   {/if}
   {#if timer}<TimerArc timer={{ startedAt: timer.setAt, durationMs: timer.ticks }} {clock} />{/if}
-  {#if seat.waiting}
-    <b class="waiting" translate="no">{seat.waiting > 9 ? '9+' : seat.waiting}</b>
+  {#if kept > 0}
+    <b class="waiting" class:held={seat.held} translate="no">{kept > 9 ? '9+' : kept}</b>
   {/if}
 </ReplicaSign>
 
@@ -86,5 +87,9 @@
     background: var(--ok);
     border-radius: 1em;
     translate: -50% -50%;
+  }
+
+  .held {
+    background: var(--unknown);
   }
 </style>

@@ -1,0 +1,134 @@
+/**
+ * Who has stopped the room's clocks by holding a message at a desk. A holder repeats its claim, and each tab decides by
+ * the signed room config and by its own clock whether that claim counts.
+ */
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { clocksStoppedMsMax } from '#runtime/controls/actions.ts';
+import type { RoomSession } from '../session.ts';
+import { reportIntervalMs } from '../status-reports.ts';
+import type { DeskMessageOf } from './messages.ts';
+import { throttled } from './throttle.ts';
+
+/** A claim ends if its holder has not repeated it for this long, in ms. A tab that dies says no goodbye. */
+export const claimSilentMsMax = 7 * reportIntervalMs;
+/** The shortest time between two claims of this tab, in ms. */
+const claimEveryMs = 50;
+
+interface Claim {
+  readonly cluster: string;
+  readonly starts: number;
+  /** When the clocks stopped, and when the claim was last repeated. Both are by this tab's clock. */
+  readonly since: number;
+  readonly heardAt: number;
+}
+
+interface ClockStopOptions {
+  /** Whether this is the room of a group. A guest signs its config, and so cannot give the permission. */
+  readonly isGroup: boolean;
+  /** Called when {@link ClockStop.holders} has changed. */
+  readonly changed: () => void;
+}
+
+export class ClockStop {
+  /** The seats whose claims count now, in roster order. */
+  holders: readonly MemberId[] = [];
+  readonly #session: RoomSession;
+  readonly #options: ClockStopOptions;
+  readonly #claims = new MemberMap<Claim>();
+  readonly #announce: () => void;
+
+  constructor(session: RoomSession, options: ClockStopOptions) {
+    this.#session = session;
+    this.#options = options;
+    this.#announce = throttled(session.clock, claimEveryMs, () => {
+      if (session.run?.seated) session.router.broadcast(this.#ownMessage(session.run.setting));
+    });
+  }
+
+  /** Whether a held message stops the clocks. Unless a facilitator has chosen, it does in a demo outside lessons. */
+  get isAllowed(): boolean {
+    const { roomConfig, door, presenter } = this.#session;
+    if (!roomConfig || this.#options.isGroup) return false;
+    const isDemo = door.isPrivate === true || roomConfig.seatsNewcomers;
+    return roomConfig.clockStops ?? (isDemo && presenter === null);
+  }
+
+  /**
+   * Call it when this tab's desk begins or ceases to hold messages. After a stop has been ended for it, a desk must
+   * release all before it can stop the clocks again.
+   */
+  setHolding(isHolding: boolean): void {
+    const { id, run, roomConfig, isSecret } = this.#session;
+    if (isHolding && run && this.isAllowed && !isSecret) {
+      const { cluster } = run.setting;
+      this.onClaim(id, { cluster, starts: roomConfig?.clockStarts ?? 0, agoMs: 0 });
+    } else if (this.#claims.has(id)) {
+      this.#claims.delete(id);
+      this.update();
+    } else return;
+    this.#announce();
+  }
+
+  /** A stop is as old as the oldest claim in it, so neither a repetition nor a second holder extends it. */
+  onClaim(from: MemberId, message: Omit<DeskMessageOf<'clockStop'>, 'type'>): void {
+    const { cluster, starts, agoMs } = message;
+    const now = this.#session.clock.now();
+    const before = this.#claims.get(from);
+    const isRepeated = before?.cluster === cluster && before.starts === starts;
+    const others = this.holders.flatMap((id) => (id === from ? [] : (this.#claims.get(id) ?? [])));
+    const begun = (isRepeated ? [before] : others).map(({ since }) => since);
+    if (agoMs === null) this.#claims.delete(from);
+    else {
+      const since = Math.min(now - agoMs, ...begun);
+      this.#claims.set(from, { cluster, starts, since, heardAt: now });
+    }
+    this.update();
+  }
+
+  /** Repeats this tab's claim, and ends those that are too old. Call it every second or two. */
+  tick(): void {
+    this.update();
+    if (this.holders.includes(this.#session.id)) this.#announce();
+  }
+
+  /** This tab's claim, or that it has none: a peer may know one from before a reload. */
+  catchUpMessages(): readonly DeskMessageOf<'clockStop'>[] {
+    const { run } = this.#session;
+    return run?.seated && this.isAllowed ? [this.#ownMessage(run.setting)] : [];
+  }
+
+  /** Call it when the room config, the epoch or its seats have changed. */
+  update(): void {
+    const seats = this.#claims.size > 0 ? this.#session.run?.membership.inRosterOrder : [];
+    const holders = seats?.filter((id) => this.#counts(id)) ?? [];
+    if (isSame(holders, this.holders)) return;
+    this.holders = holders;
+    this.#options.changed();
+  }
+
+  #counts(member: MemberId): boolean {
+    const { id, run, roomConfig, members, moderation, clock } = this.#session;
+    const claim = this.#claims.get(member);
+    // A cluster whose clocks stand still may never commit its `stop`.
+    if (!claim || !this.isAllowed || roomConfig?.next) return false;
+    const isHere =
+      member === id ||
+      (members.get(member)?.present === true && clock.now() - claim.heardAt < claimSilentMsMax);
+    return (
+      isHere &&
+      !moderation.isRemoved(member) &&
+      claim.cluster === run?.setting.cluster &&
+      claim.starts === (roomConfig?.clockStarts ?? 0) &&
+      clock.now() - claim.since < clocksStoppedMsMax
+    );
+  }
+
+  #ownMessage({ cluster }: { readonly cluster: string }): DeskMessageOf<'clockStop'> {
+    const { id, clock } = this.#session;
+    const claim = this.holders.includes(id) ? this.#claims.get(id) : undefined;
+    const agoMs = claim ? Math.floor(clock.now() - claim.since) : null;
+    return { type: 'clockStop', cluster, starts: claim?.starts ?? 0, agoMs };
+  }
+}

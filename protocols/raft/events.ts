@@ -31,7 +31,8 @@ const positionField: EventField<LogPosition> = {
 const electionLabel = 'election {term}';
 const staleTermText = '{from} leads a term that is over';
 const secondLeaderText = 'this term has another leader, which Raft forbids';
-const invalidTermsText = 'their terms are out of order, which Raft forbids';
+const invalidTermsText =
+  'the term of the message is older than that of an entry, or the entries are out of order';
 
 const logLayerEvents = logEvents('leader');
 

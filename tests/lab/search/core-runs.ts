@@ -66,11 +66,11 @@ export function drawCoreRun(harness: AnyHarness, seed: number, isMain: boolean):
   return { ...run, liars: 'tolerated', tactics: [...new Set(['lease' as const, ...others])] };
 }
 
-/** Each of these tactics joins `hoard` in one of ten runs. */
-const besideHoard = ['sieve', 'haste', 'ambush', 'witness', 'echo', 'desert'] as const;
+/** Each of these tactics joins the liars' own in one of ten runs. */
+const besideLiars = ['sieve', 'haste', 'ambush', 'witness', 'echo', 'desert'] as const;
 
-/** A run with as many liars as tolerated, which keep certificates to themselves. Most such runs are small and quiet. */
-export function drawHoardingRun(harness: AnyHarness, seed: number): CoreRun {
+/** A run with as many liars as tolerated, which follow `tactic`. Most such runs are small and quiet. */
+export function drawLiarsRun(harness: AnyHarness, seed: number, tactic: 'hoard' | 'desk'): CoreRun {
   const random = new SeededRandom(seed, 'hoarding');
   const run = drawCoreRun(harness, seed, random.chance(100));
   // One liar of four reaches most, in the fewest events.
@@ -78,8 +78,8 @@ export function drawHoardingRun(harness: AnyHarness, seed: number): CoreRun {
   const nodes = random.chance(700) ? smallest : run.nodes;
   const tactics: TacticName[] = [
     ...(random.chance(900) ? (['quiet'] as const) : []),
-    'hoard',
-    ...besideHoard.filter(() => random.chance(100)),
+    tactic,
+    ...besideLiars.filter(() => random.chance(100)),
   ];
   const liars = harness.liarsTolerated(nodes, run.switches);
   return { ...run, nodes, mode: 'liveness', liars, tactics };

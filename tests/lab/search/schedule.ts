@@ -5,7 +5,7 @@ export const mainProtocols = ['raft', 'pbft', 'hotstuff'] as const;
 
 /**
  * The parts of the time that each search gets. The main protocols get as much as all other cores together. The searches
- * in which liars keep certificates to themselves (`hoard`) come on top.
+ * in which liars keep certificates to themselves (`hoard`), or edit messages by hand (`desk`), come on top.
  */
 const weights = {
   raft: 1,
@@ -14,6 +14,8 @@ const weights = {
   'other-cores': 3,
   'pbft-hoard': 2,
   'hotstuff-hoard': 1,
+  'pbft-desk': 1,
+  'hotstuff-desk': 1,
   rooms: 4,
   lessons: 3,
   printer: 1,
@@ -30,7 +32,7 @@ export const searchChoices = ['cores', ...searchNames] as const;
 /** A protocol's name stands for all its searches. */
 export function searchesOf(choice: (typeof searchChoices)[number]): readonly SearchName[] {
   if (choice === 'cores') return [...mainProtocols.flatMap(searchesOf), 'other-cores'];
-  return searchNames.filter((name) => name === choice || name === `${choice}-hoard`);
+  return searchNames.filter((name) => name === choice || name.startsWith(`${choice}-`));
 }
 
 export interface SearchJob {

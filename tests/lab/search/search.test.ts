@@ -15,7 +15,7 @@ import { nonEmpty, present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { expectSafeRuns } from '../../runtime/simulator/checked-runs.ts';
-import { drawCoreRun, drawHoardingRun } from './core-runs.ts';
+import { drawCoreRun, drawLiarsRun } from './core-runs.ts';
 import { mainProtocols, searchesOf, searchNames, SearchSchedule } from './schedule.ts';
 import { runSearchJob } from './searches.ts';
 
@@ -44,17 +44,19 @@ test('the searches share time, not runs, and the report adds up their work and f
   ]);
 });
 
-test('Raft, PBFT and HotStuff together get as much time as the other cores, and hoarding liars get more', () => {
+test('Raft, PBFT and HotStuff together get as much time as the other cores, and their liars get more', () => {
   const schedule = new SearchSchedule(searchesOf('cores'), 1);
-  const jobs = Array.from({ length: 90 }, () => schedule.next().name);
+  const jobs = Array.from({ length: 110 }, () => schedule.next().name);
   expect(
     searchesOf('cores').map((one) => [one, jobs.filter((name) => name === one).length]),
   ).toEqual([
     ['raft', 10],
     ['pbft', 10],
     ['pbft-hoard', 20],
+    ['pbft-desk', 10],
     ['hotstuff', 10],
     ['hotstuff-hoard', 10],
+    ['hotstuff-desk', 10],
     ['other-cores', 30],
   ]);
 });
@@ -90,7 +92,7 @@ test.each(['pbft', 'hotstuff', 'basichotstuff', 'jolteon'] as const)(
   'the hoarding liars of %s meet every switch, and come alone and in groups',
   (name) => {
     const harness = harnessOf(name);
-    const runs = Array.from({ length: 200 }, (_, seed) => drawHoardingRun(harness, seed));
+    const runs = Array.from({ length: 200 }, (_, seed) => drawLiarsRun(harness, seed, 'hoard'));
     for (const { name: on } of nonEmpty(harness.protocol.switches))
       expect(new Set(runs.map(({ switches }) => switches.includes(on))).size, on).toBe(2);
     expect(runs.map(({ liars }) => liars)).toEqual(expect.arrayContaining([1, 2]));
@@ -117,7 +119,9 @@ test.each(halts)(
     const create: typeof harness.create = (context, snapshots) =>
       createReplica(context, { ...pbftRules, ...unmended }, checkpointSetting(snapshots));
     const bug = { name: 'unmended', title: 'A mend is missing.', create };
-    const runs = Array.from({ length: 200 }, (_, i) => drawHoardingRun(harness, firstSeed + i));
+    const runs = Array.from({ length: 200 }, (_, i) =>
+      drawLiarsRun(harness, firstSeed + i, 'hoard'),
+    );
     const halted = present(runs.find((run) => runSeed({ harness, bug }, run).violation?.id === id));
     expectSafeRuns(harness, [halted]);
   },
@@ -147,6 +151,7 @@ if (isFullSize) {
     [3, 'raft'],
     [1, 'pbft-hoard'],
     [1, 'hotstuff-hoard'],
+    [1, 'pbft-desk'],
   ] as const)('the command of run %i of the search “%s” repeats it', async (seed, name) => {
     const { command, counts } = await runSearchJob({ name, seed });
     const args = present(command.split(' simulate ')[1]).split(' ');

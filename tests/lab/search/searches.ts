@@ -15,7 +15,7 @@ import { playFuzzSeed } from '../../room-simulation/fuzzer/play-plan.ts';
 import { lectureCommandOf, lecturePlanOf } from '../../room-simulation/lectures/lecture-plan.ts';
 import { playLecture } from '../../room-simulation/lectures/lecture.ts';
 import { present } from '../../setup/present.ts';
-import { commandOfCoreRun, drawCoreRun, drawHoardingRun, goalsOfCoreRun } from './core-runs.ts';
+import { commandOfCoreRun, drawCoreRun, drawLiarsRun, goalsOfCoreRun } from './core-runs.ts';
 import {
   mainProtocols,
   type SearchJob,
@@ -50,9 +50,9 @@ function cores(name: ProtocolName, seed: number): SearchRun {
   };
 }
 
-function hoarding(name: ProtocolName, seed: number): SearchRun {
+function liars(name: ProtocolName, seed: number, tactic: 'hoard' | 'desk'): SearchRun {
   const harness = harnessOf(name);
-  const run = drawHoardingRun(harness, seed);
+  const run = drawLiarsRun(harness, seed, tactic);
   return {
     command: commandOfCoreRun(harness, run),
     play() {
@@ -63,6 +63,7 @@ function hoarding(name: ProtocolName, seed: number): SearchRun {
 }
 
 const isMainProtocol = (name: ProtocolName): boolean => mainProtocols.some((main) => main === name);
+const hotStuffs = ['hotstuff', 'basichotstuff', 'jolteon'] as const;
 const otherProtocols = protocolNames.filter((name) => !isMainProtocol(name));
 
 function rooms(seed: number): SearchRun {
@@ -149,9 +150,10 @@ const searches: Readonly<Record<SearchName, (seed: number) => SearchRun>> = {
   pbft: (seed) => cores('pbft', seed),
   hotstuff: (seed) => cores('hotstuff', seed),
   'other-cores': (seed) => cores(inTurn(otherProtocols, seed), seed),
-  'pbft-hoard': (seed) => hoarding('pbft', seed),
-  'hotstuff-hoard': (seed) =>
-    hoarding(inTurn(['hotstuff', 'basichotstuff', 'jolteon'], seed), seed),
+  'pbft-hoard': (seed) => liars('pbft', seed, 'hoard'),
+  'hotstuff-hoard': (seed) => liars(inTurn(hotStuffs, seed), seed, 'hoard'),
+  'pbft-desk': (seed) => liars('pbft', seed, 'desk'),
+  'hotstuff-desk': (seed) => liars(inTurn(hotStuffs, seed), seed, 'desk'),
   rooms,
   lessons,
   printer,

@@ -82,7 +82,7 @@ describe('the steps of tactics', () => {
   });
 });
 
-const forLiars: readonly TacticName[] = ['witness', 'versatile', 'hoard'];
+const forLiars: readonly TacticName[] = ['witness', 'versatile', 'hoard', 'desk'];
 const forCrashes = tacticNames.filter((tactic) => !forLiars.includes(tactic));
 
 test.each(bySuiteSize<readonly TacticName[]>({ quick: forCrashes, full: tacticNames }))(

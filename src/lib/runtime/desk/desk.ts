@@ -170,7 +170,9 @@ export class Desk {
 
   perform(act: DeskAct<ReplicaId>): void {
     this.#problem = '';
-    this.#perform(act);
+    if (this.#context.host.isPaused && ('ids' in act || act.type === 'send'))
+      this.#problem = 'A paused replica does nothing with its messages.';
+    else this.#perform(act);
     this.#context.onChange();
   }
 
@@ -296,7 +298,6 @@ export class Desk {
 
   #sendEdit(row: DeskRow, edit: ReadyEdit): void {
     const { signer, host, onChange } = this.#context;
-    if (host.isPaused) return void (this.#problem = 'A paused replica sends nothing.');
     const unsigned = this.#edit(row, edit)?.value;
     if (unsigned === undefined) return;
     afterSigning([signer ? new MessageSigner(signer).sign(unsigned) : unsigned], ([message]) => {

@@ -1,5 +1,6 @@
 /** Runs one seed or script to its end or to the first violation. */
 import type { Violation } from '#protocols/shared/checking/checker.ts';
+import { isDeskLie } from '#protocols/shared/checking/desk-act.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { Script, ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import { type AnyHarness, enabledMessageNames } from '#protocols/shared/checking/harness.ts';
@@ -18,7 +19,12 @@ import {
 } from './faults/tactics/strategy.ts';
 import { startTactics } from './faults/tactics/start-tactics.ts';
 import { checkClientAnswers, notLinearizableTitle, countStaleReads } from './checks/history.ts';
-import { ScriptPlayback, stepSourceOf, type ScriptPlaybackOptions } from './scripts/playback.ts';
+import {
+  hasDeskSteps,
+  ScriptPlayback,
+  stepSourceOf,
+  type ScriptPlaybackOptions,
+} from './scripts/playback.ts';
 import type { Simulation, SimulationOptions } from './simulation.ts';
 import {
   busySwarm,
@@ -121,8 +127,8 @@ export function playbackOfSeed(
   const tactics = tacticsFor(harness, seedOptions);
   const swarm = swarmFor(harness, seedOptions, tactics);
   const { switches } = swarm.world;
-  const isHoarding = tactics.includes('hoard');
-  const { liars, turns } = drawLiarPlan(harness, { seed, nodes, count, switches, isHoarding });
+  const styles = { isHoarding: tactics.includes('hoard'), isAtDesk: tactics.includes('desk') };
+  const { liars, turns } = drawLiarPlan(harness, { seed, nodes, count, switches, ...styles });
   const faultsMax = harness.faultsTolerated(nodes, switches);
   const mayLose = Math.max(0, faultsMax - liars.length);
   const names = enabledMessageNames(harness, switches);
@@ -204,6 +210,7 @@ function optionsFor(
     ...options,
     world,
     hasForensics,
+    hasDesks: hasDeskSteps(steps),
   };
 }
 
@@ -215,6 +222,7 @@ function liarsIn(steps: readonly ScriptStep[]): ReadonlySet<number> {
     if (step.type === 'disk' && step.disk?.type === 'lying') lyingDisks.add(step.machine);
     else if (step.type === 'disk') lyingDisks.delete(step.machine);
     else if (step.type === 'turn') liars.add(step.machine);
+    else if (step.type === 'desk' && isDeskLie(step.act)) liars.add(step.machine);
     else if (step.type === 'crash' && lyingDisks.has(step.machine)) liars.add(step.machine);
   }
   return liars;

@@ -4,6 +4,7 @@
  */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
+import { deskLieId } from '#protocols/shared/checking/desk-act.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { SeededRandom } from '../random.ts';
@@ -24,8 +25,8 @@ const plotPerMille = 400;
 const plotBeyondPerMille = 800;
 /** If more liars collude than tolerated: the probability of a partition between their two groups of victims. */
 const apartPerMille = 700;
-/** The probability that liars who keep certificates to themselves tell no other lie. */
-const onlyHoardPerMille = 850;
+/** The probability that liars who keep certificates to themselves, or edit by hand, tell no other lie. */
+const noOtherLiePerMille = 850;
 const latestTurn = 2_000;
 
 type PlannedLie = Pick<Behaviour, 'what' | 'to'> & { readonly at: number };
@@ -38,6 +39,8 @@ interface Counts {
   readonly switches?: readonly string[];
   /** Whether the liars keep certificates to themselves (G24), mostly in the place of other lies. */
   readonly isHoarding?: boolean;
+  /** Whether the liars edit messages by hand (X2), mostly in the place of other lies. */
+  readonly isAtDesk?: boolean;
 }
 
 export const liesForRandomRuns = ({ behaviours }: AnyHarness): AnyHarness['behaviours'] =>
@@ -45,7 +48,7 @@ export const liesForRandomRuns = ({ behaviours }: AnyHarness): AnyHarness['behav
 
 export function drawLiarPlan(
   harness: AnyHarness,
-  { seed, nodes, count, switches, isHoarding }: Counts,
+  { seed, nodes, count, switches, isHoarding, isAtDesk }: Counts,
 ): LiarPlan {
   const { lieCombos, liarsTolerated } = harness;
   const behaviours = liesForRandomRuns(harness);
@@ -88,8 +91,10 @@ export function drawLiarPlan(
     const to = honest.filter((machine) => !agreed.to.includes(machine));
     turns.push({ type: 'cut', at: agreed.at, from: agreed.to, to, bothWays: true });
   }
+  if ((isHoarding || isAtDesk) && random.chance(noOtherLiePerMille)) turns.length = 0;
+  if (isAtDesk)
+    turns.unshift(...liars.map((one) => turnOf(one, { at: 0, what: deskLieId, to: null })));
   if (isHoarding) {
-    if (random.chance(onlyHoardPerMille)) turns.length = 0;
     // While these victims are cut off, every quorum needs a liar. Mostly they are the last to lead.
     const spare = nodes - harness.protocol.quorum(nodes, switches);
     const preferred = random.chance(700)

@@ -27,6 +27,9 @@ export function stepSourceOf(steps: readonly ScriptStep[]): ScriptStepSource {
   };
 }
 
+export const hasDeskSteps = (steps: readonly ScriptStep[]): boolean =>
+  steps.some(({ type }) => type === 'desk');
+
 /**
  * Prepares a playback of `script`, with the planted bug that it names, but does not start it.
  * @throws if `harness` does not have that bug
@@ -38,7 +41,7 @@ export function playbackOf(
 ): ScriptPlayback {
   const bug = variantNamed(harness, script.bug) ?? null;
   if (script.bug !== null && !bug) throw new Error(`This version has no bug “${script.bug}”.`);
-  const hasDesks = script.steps.some(({ type }) => type === 'desk');
+  const hasDesks = hasDeskSteps(script.steps);
   const options = { harness, world: script.world, bug, hasForensics: false, hasDesks, ...more };
   return new ScriptPlayback(options, () => stepSourceOf(script.steps));
 }

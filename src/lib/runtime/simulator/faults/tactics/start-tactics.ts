@@ -6,6 +6,7 @@
 import type { Simulation } from '../../simulation.ts';
 import type { FaultStepPlanner } from '../step-planner.ts';
 import { collidingWritesTactic, requestAfterElectionTactic, rivalReadsTactic } from './clients.ts';
+import { deskTactic } from './desk.ts';
 import { wrongClocksTactic, faultyDisksTactic } from './devices.ts';
 import {
   failAfterSendTactic,
@@ -41,6 +42,7 @@ const tacticFunctions: Partial<Record<TacticName, (context: TacticContext) => vo
   visit: requestAfterElectionTactic,
   versatile: changingLiesTactic,
   hoard: isolateVictimsTactic,
+  desk: deskTactic,
   churn: electionChurnTactic,
   blackout: powerLossTactic,
   ambush: failAfterSendTactic,

@@ -41,10 +41,10 @@ const shares = {
 /** Tactics that stress timestamps. An unordered protocol uses each in half of its runs; others only on request. */
 const forStamps = ['clocks', 'disks', 'collide'] as const;
 
-/** No seed draws `hoard`, so older seeds keep their runs. */
-export type TacticName = keyof typeof shares | (typeof forStamps)[number] | 'hoard';
+/** No seed draws `hoard` or `desk`, so older seeds keep their runs. */
+export type TacticName = keyof typeof shares | (typeof forStamps)[number] | 'hoard' | 'desk';
 const withShares = Object.keys(shares) as (keyof typeof shares)[];
-export const tacticNames: readonly TacticName[] = [...withShares, ...forStamps, 'hoard'];
+export const tacticNames: readonly TacticName[] = [...withShares, ...forStamps, 'hoard', 'desk'];
 
 /** Tactics that find much more together than each does alone. Each combination also has `quiet`. */
 const combinations: readonly (readonly TacticName[])[] = [

@@ -256,6 +256,8 @@ export interface EventTable<N> {
   readonly schema: v.GenericSchema<unknown, N>;
   /** Builds the line that the event list shows for `note`; `null` if the event is not shown. */
   describe(note: N, context: EventContext): EventSentence | null;
+  /** The rule behind `note`, and the answer to "Why?". An event that is not shown has them too. */
+  explain(note: N): Pick<EventSentence, 'rule' | 'rationale'>;
   /** True for events that occur with every decision, and for hidden events. Screens need only a sample of these. */
   isRoutine(note: N): boolean;
   /** The name of the note's row in the table, such as `checkpointStable`. */
@@ -297,11 +299,25 @@ function formatterOf<K extends EventKinds>(
   return { fill, isShown: Object.keys(fields).every((name) => format(name) !== null) };
 }
 
+function textByValue(by: TextByValue | undefined, note: object): Phrase {
+  if (typeof by === 'string') return by;
+  const values: unknown[] = Object.values(note);
+  return Object.entries(by ?? {}).find(([value]) => values.includes(value))?.[1] ?? null;
+}
+
 /** Builds a protocol's event schema and sentences from its `kinds`. `reasons` is keyed by `note` or by `note reason`. */
 export function eventTable<K extends EventKinds>(
   kinds: K,
   reasons: Readonly<Partial<Record<string, Rationale>>> = {},
 ): EventTable<NoteOf<K>> {
+  function explain(note: NoteOf<K>): Pick<EventSentence, 'rule' | 'rationale'> {
+    const { reason } = note as { readonly reason?: unknown };
+    return {
+      rule: textByValue((kinds[note.note] as EventKind<EventFields>).rule, note),
+      rationale: reasons[`${note.note} ${String(reason)}`] ?? reasons[note.note] ?? null,
+    };
+  }
+
   function describe(note: NoteOf<K>, context: EventContext): EventSentence | null {
     const kind = kinds[note.note] as EventKind<EventFields>;
     const { tone, sentence, dedupeFields, decisionFields } = kind;
@@ -313,22 +329,14 @@ export function eventTable<K extends EventKinds>(
         .map(valueOf)
         .map((value) => (value && typeof value === 'object' ? JSON.stringify(value) : value))
         .join(' ');
-    const values: unknown[] = Object.values(note);
-    const textFor = (by: TextByValue = {}): Phrase => {
-      if (typeof by === 'string') return fill(by);
-      return fillPhrase(
-        Object.entries(by).find(([value]) => values.includes(value))?.[1] ?? null,
-        fill,
-      );
-    };
+    const textFor = (by?: TextByValue): Phrase => fillPhrase(textByValue(by, note), fill);
     const action = /^\{who\}(?! is )(.*)/.exec(sentence)?.[1] ?? null;
     return {
       text: fill(sentence),
       tone,
       dedupeKey: dedupeFields ? keyOf(['note', ...dedupeFields]) : null,
       decisionKey: decisionFields ? keyOf(decisionFields) : null,
-      rule: textFor(kind.rule),
-      rationale: reasons[`${note.note} ${String(valueOf('reason'))}`] ?? reasons[note.note] ?? null,
+      ...explain(note),
       isClusterWide: !sentence.includes('{who}'),
       ledTerm: kind.ledTermField === undefined ? null : Number(valueOf(kind.ledTermField)),
       grouping: {
@@ -343,6 +351,7 @@ export function eventTable<K extends EventKinds>(
   return {
     schema: v.variant('note', noteSchemasOf(kinds) as never),
     describe,
+    explain,
     kindOf: ({ note }) => note,
     isRoutine: (note) => {
       const { decisionFields, sentence } = kinds[note.note] as EventKind<EventFields>;

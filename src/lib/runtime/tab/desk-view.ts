@@ -4,12 +4,10 @@
  */
 import * as v from 'valibot';
 import {
-  deskActSchemaOf,
   directedKindsSchema,
   directionSchema,
   messageKindSchema,
   rowIdSchema,
-  type DeskAct,
 } from '#protocols/shared/checking/desk-act.ts';
 import {
   batchSummarySchema,
@@ -18,9 +16,9 @@ import {
   type DeepReadonly,
 } from '#protocols/shared/contract/display/summary.ts';
 import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
-import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
+import type { RoomDeskCommand } from '#runtime/controls/actions.ts';
 import { receiptSchema } from '#runtime/host/receipts.ts';
 import { messageDescriptionSchema } from './message-description.ts';
 
@@ -89,24 +87,14 @@ export type DeskView = DeepReadonly<v.InferOutput<typeof deskViewSchema>>;
 
 /** All that a person can press at a desk. */
 export type DeskCommand =
-  | DeskAct<ReplicaId>
+  | RoomDeskCommand
   /** Keeps waiting messages back when time goes on, or ends that. Only the simulator's network can do it. */
-  | { readonly type: 'hold' | 'release'; readonly ids: readonly string[] }
-  /** Lets a timer expire. It has no effect while the replica's clock runs. */
-  | { readonly type: 'expire'; readonly timer: string }
-  /** The replica's client sends its unanswered commands again. */
-  | { readonly type: 'retry' };
+  | { readonly type: 'hold' | 'release'; readonly ids: readonly string[] };
 
-/** The commands that a replica in a room takes. */
-export type RoomDeskCommand = Exclude<DeskCommand, { readonly type: 'hold' | 'release' }>;
-
-export const roomDeskCommandSchema: v.GenericSchema<unknown, RoomDeskCommand> = v.union([
-  deskActSchemaOf(replicaIdSchema),
-  v.strictObject({ type: v.literal('expire'), timer: v.pipe(v.string(), v.maxLength(64)) }),
-  v.strictObject({ type: v.literal('retry') }),
-]);
-
-/** A screen shows the desk. `opened` is the id of the row whose whole message it wants. */
+/** A screen has a desk open, so the replica lists its messages. */
 export interface DeskWatch {
+  /** The id of the row whose whole message the screen wants. */
   readonly opened: string | null;
+  /** Set while the screen shows the desk of another replica. This one then sends no view. */
+  readonly isHidden?: true;
 }

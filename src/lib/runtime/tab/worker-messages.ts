@@ -16,7 +16,7 @@ import {
 } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
-import type { DeviceSettings } from '#runtime/controls/actions.ts';
+import type { DeviceSettings, RoomDeskCommand } from '#runtime/controls/actions.ts';
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import type { SummarizedStep } from '#runtime/host/trace.ts';
 import type { TraceDetail } from '#runtime/host/trace-wire.ts';
@@ -39,7 +39,7 @@ import type { FrameSection } from '#runtime/mesh/transport.ts';
 import type { HistoryPage } from './client/client-history.ts';
 import type { ThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
 import type { ClientLoadOptions } from './client/load.ts';
-import type { DeskView, DeskWatch, RoomDeskCommand } from './desk-view.ts';
+import type { DeskView, DeskWatch } from './desk-view.ts';
 import type { DeskDeed } from '#runtime/desk/desk.ts';
 import type { Receipt } from '#runtime/host/receipts.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
@@ -235,6 +235,8 @@ export type FromReplicaWorker =
   | { readonly type: 'codeMissing' }
   /** The code of the lies that were requested last did not load, so the replica tells none of them. */
   | { readonly type: 'liesMissing' }
+  /** The code of the message desk did not load. */
+  | { readonly type: 'deskMissing' }
   /** The replica stopped. `damaged` means that its disk is unusable forever. `line` is where a student's file failed. */
   | {
       readonly type: 'halted';

@@ -49,7 +49,10 @@ export type ReplicaMachineEvent =
   | { readonly type: 'condition'; readonly state: ReplicaMachineState }
   /** Sandboxed code did not return, so the watchdog has terminated the worker and the replica is halted. */
   | { readonly type: 'hung' }
-  | Exclude<FromReplicaWorker, { readonly type: 'booted' | 'halted' | 'testimony' | 'alive' }>;
+  | Exclude<
+      FromReplicaWorker,
+      { readonly type: 'booted' | 'halted' | 'testimony' | 'alive' | 'deskMissing' }
+    >;
 
 export const codeMissingText = 'The code of this replica did not load. Check your network.';
 
@@ -295,6 +298,8 @@ export class ReplicaMachine {
       case 'liesMissing':
         reportMissingChunk();
         return this.#emit(message);
+      case 'deskMissing':
+        return reportMissingChunk();
       case 'testimony':
         return this.#testimonyCallbacks.shift()?.(message);
       default:

@@ -346,7 +346,7 @@ export class ReplicaProcess {
     feed.publishDue();
     const recorded = recorder.flushLine();
     if (recorded !== '') this.#post({ type: 'send', dispatches: [], recorded });
-    return feed.isUpToDate && !isByHand && !this.#desk?.isWatched ? feed.dueInMs : 0;
+    return feed.isUpToDate && !isByHand && !this.#desk?.isShown ? feed.dueInMs : 0;
   }
 
   #handle(running: Running, message: Live): void {
@@ -434,7 +434,7 @@ export class ReplicaProcess {
         }),
       (error: unknown) => {
         this.#deskLoaded = null;
-        if (isChunkLoadFailure(String(error))) this.#post({ type: 'liesMissing' });
+        if (isChunkLoadFailure(String(error))) this.#post({ type: 'deskMissing' });
         else this.#platform.reportError(error);
       },
     );

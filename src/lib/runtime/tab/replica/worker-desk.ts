@@ -43,13 +43,13 @@ export class WorkerDesk {
     });
   }
 
-  /** Whether messages must pass the desk: a screen shows it, or it may hold or change one. */
+  /** Whether messages must pass the desk: a screen has it open, or it may hold or change one. */
   get isInUse(): boolean {
     return this.#watch !== null || this.desk.isArmed;
   }
 
-  get isWatched(): boolean {
-    return this.#watch !== null;
+  get isShown(): boolean {
+    return this.#watch !== null && !this.#watch.isHidden;
   }
 
   watch(watch: DeskWatch | null): void {
@@ -74,14 +74,14 @@ export class WorkerDesk {
 
   /** Posts the view, if a screen shows it and it has changed. */
   publish(): void {
-    if (!this.#watch) return;
+    if (!this.isShown) return;
     const { protocol, gate, timers, post } = this.#context;
     const waiting = this.#waiting();
     const scene = {
       waiting,
       waitingOmitted: (gate.held?.length ?? 0) - waiting.length,
       timers: timers().map(({ name, leftTicks }) => ({ name, leftTicks })),
-      opened: this.#watch.opened,
+      opened: this.#watch?.opened ?? null,
       mayEdit: 'harness' in protocol,
     };
     const view = describeDesk(this.desk.state, scene, this.#context);

@@ -201,7 +201,7 @@ const scenarios: ScreenshotTour = async (context, screenshotter) => {
   await page.keyboard.press('Escape');
   await closeDetails(page);
   await openScenario(page, 'raft/figure-8-by-hand');
-  await press(page.locator('section[aria-label=S1] button', { hasText: 'Stand for election' }));
+  await press(buttonNamed(page, 'Let it expire: Stand for election'));
   await screenshotter.screen(page, 'by-hand');
   await openScenario(page, 'raft/figure-8');
   await goToLastStop(page);

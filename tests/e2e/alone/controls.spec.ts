@@ -39,7 +39,7 @@ test('the captions of a scenario, and a violation, leave the buttons in sight', 
   await page.goto('/#/scenarios/pbft/fork');
   await press(page.getByRole('radiogroup', { name: 'Stops' }).getByRole('radio').last());
   await expect(page.getByText('A checker found a violation')).toBeVisible();
-  await expectControlsVisible(page, ['Crash', 'Cut off', 'Stop lying', 'More faults']);
+  await expectControlsVisible(page, ['Crash', 'Cut off', 'Stop lying', 'Messages', 'More faults']);
 });
 
 test('each button becomes its opposite in its place', async ({ page }) => {

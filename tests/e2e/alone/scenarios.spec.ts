@@ -6,11 +6,11 @@ import { readSharedLink } from '../helpers/navigation.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
+import { ringNodes } from '../helpers/screen.ts';
 
 const caption = (page: Page) => page.locator('[role=status][data-headline=caption]');
-const row = (page: Page, name: string) => page.locator(`section[aria-label=${name}]`);
-/** The name and the role in a row. Its waiting messages may have the same words. */
-const standing = (page: Page, name: string) => row(page, name).locator('p').first();
+const expectLeader = (page: Page, name: string) =>
+  expect(ringNodes(page).and(page.getByLabel(new RegExp(`^${name}\\b.*leader`)))).toBeVisible();
 
 /** Waits until the choice has taken effect: another stop or other rules may have to be simulated first. */
 async function choose(page: Page, name: string): Promise<void> {
@@ -18,11 +18,12 @@ async function choose(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('radio', { name, exact: true, checked: true })).toBeVisible();
 }
 
-/** Presses buttons of the table: `S1 Crash` in a row, or `Drop all`. */
+/** Presses buttons of the desk and the dock: `S1 Crash` for one replica, or `Drop all`. */
 async function byHand(page: Page, ...moves: readonly string[]): Promise<void> {
   for (const move of moves) {
     const [, name, text = move] = /^(S\d) (.*)/.exec(move) ?? [];
-    await (name ? row(page, name) : page).locator('button', { hasText: text }).click();
+    if (name) await press(page.getByRole('radio', { name: new RegExp(`^${name}\\b`) }));
+    await press(page.getByRole('button', { name: new RegExp(`^(Let it expire: )?${text}`) }));
   }
 }
 
@@ -138,23 +139,23 @@ test('ten events back and forward give the same state; a step in the past begins
   await choose(page, 'Cut off');
   await press(buttonNamed(page, 'By hand'));
   await byHand(page, 'S3 Stand for election', 'Deliver all');
-  await expect(standing(page, 'S3')).toContainText('leader');
+  await expectLeader(page, 'S3');
   await press(buttonNamed(page, 'Branches'));
   const branches = page.getByRole('list', { name: 'Branches' }).getByRole('button');
   await expect(branches).toHaveText([/S2’s timer expires/, /S3’s timer expires.*you are here/s]);
   const second = await stateOf(page);
   await press(branches.first());
-  await expect(standing(page, 'S2')).toContainText('leader');
+  await expectLeader(page, 'S2');
   expect((await stateOf(page)).digest).toBe(digest);
   await press(branches.last());
-  await expect(standing(page, 'S3')).toContainText('leader');
+  await expectLeader(page, 'S3');
   expect(await stateOf(page)).toEqual(second);
   await expect(page).toHaveURL(second.link);
   await page.reload();
   expect((await stateOf(page)).digest).toBe(second.digest);
   await press(buttonNamed(page, 'Branches'));
   await press(branches.first());
-  await expect(standing(page, 'S2')).toContainText('leader');
+  await expectLeader(page, 'S2');
   await expect(page).not.toHaveURL(second.link);
   await page.goto('/#/about');
   await expect(page.getByRole('heading', { name: 'About Synod' })).toBeVisible();
@@ -162,7 +163,7 @@ test('ten events back and forward give the same state; a step in the past begins
   await press(buttonNamed(page, 'Branches'));
   await expect(branches).toHaveText([/S2’s timer expires.*you are here/s, /S3’s timer expires/]);
   await press(branches.last());
-  await expect(standing(page, 'S3')).toContainText('leader');
+  await expectLeader(page, 'S3');
 
   await page.keyboard.press('w');
   await press(buttonNamed(page, 'Fill the screen'));

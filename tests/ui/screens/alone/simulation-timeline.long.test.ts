@@ -2,6 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { stepsAt, type ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
+import type { PacketInTransit } from '#runtime/simulator/packets.ts';
+import type { DeskCommand } from '#runtime/tab/desk-view.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { ringSidesOf, sideHeadingsOf } from '#ui/cluster/stage/ring/sides.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
@@ -11,7 +13,8 @@ import {
   unfreezeActions,
 } from '#ui/screens/alone/script-actions.ts';
 import { branchTreeOf } from '#ui/screens/alone/branches/branch-tree.ts';
-import { pendingStepsAtMachine } from '#ui/screens/alone/by-hand/pending-steps.ts';
+import { messagesInPacket, waitingRowId } from '#ui/screens/alone/desk/desk-steps.ts';
+import { simulatedDeskView } from '#ui/screens/alone/desk/desk-view.ts';
 import { findDecisiveEvent } from '#ui/screens/alone/branches/decisive-event.ts';
 import { timelineFrameDigest } from '#ui/screens/alone/timeline-frame.ts';
 import {
@@ -39,6 +42,14 @@ const viewContextOf = ({ genesis, observer, simulation }: SimulationTimeline, ma
   name: observer.name,
   self: simulation.idOf(machine),
 });
+
+function deskAt(timeline: SimulationTimeline, machine: number) {
+  const moment = { machine, position: timeline.now, opened: null, isStepping: true };
+  return simulatedDeskView(timeline, moment).desk ?? { rows: [], timers: [] };
+}
+
+const pressAt = ({ last, script }: SimulationTimeline, machine: number, command: DeskCommand) =>
+  scriptActionsOf({ type: 'desk', command }, machine, last, script);
 
 /** Three frozen replicas of Raft. The first has just asked the others for their pre-votes. */
 async function frozenElection(): Promise<SimulationTimeline> {
@@ -134,29 +145,41 @@ describe('by hand', () => {
     expect([paths(branch), formatLogs(branch.last)]).toEqual(['0>2', '- | - | -']);
   });
 
-  test('a waiting message has the text that it has in a room, and each button names its own packet', async () => {
+  test('a packet on its way is a waiting row of the desk, and each act names its own packet', async () => {
     const timeline = await frozenElection();
-    const frame = applyActions(
-      timeline,
-      { type: 'repeat', ...toSecond },
-      { type: 'hold', ...toSecond },
-    );
-    const { messages, total } = pendingStepsAtMachine(frame, 1, frame.at, viewContextOf(timeline));
-    expect(total).toBe(2);
-    expect(messages).toMatchObject([
-      {
-        title: 'Ana asks if you would vote',
-        text: expect.stringMatching(/^PreVote: term 1/),
-        isHeld: true,
-        deliver: [{ type: 'deliver', ...toSecond }],
-        faults: [{ type: 'drop' }, { type: 'repeat' }, { type: 'release' }],
-      },
-      {
-        isHeld: false,
-        deliver: [{ nth: 1 }],
-        faults: [{ step: [{ type: 'drop', nth: 1 }] }, { type: 'repeat' }, { type: 'hold' }],
-      },
+    applyActions(timeline, { type: 'repeat', ...toSecond }, { type: 'hold', ...toSecond });
+    const { rows } = deskAt(timeline, 1);
+    expect(rows).toMatchObject([
+      { kind: 'PreVote', state: 'held', acts: ['deliver', 'drop', 'repeat', 'release'] },
+      { kind: 'PreVote', state: 'waiting', acts: ['deliver', 'drop', 'repeat', 'hold'] },
     ]);
+    const ids = rows.map(({ id }) => id);
+    expect(pressAt(timeline, 1, { type: 'drop', ids: ids.slice(1) })).toEqual([
+      { type: 'drop', ...toSecond, nth: 1 },
+    ]);
+    timeline.act(timeline.now + 1, pressAt(timeline, 1, { type: 'deliver', ids }));
+    expect(paths(timeline)).toBe('0>2 1>0 1>0');
+  });
+
+  test('each message of a packet has its own row, and can be delivered alone', async () => {
+    const timeline = await startCluster('pbft', { profile: 'fast' });
+    const isShared = (one: PacketInTransit) => messagesInPacket(one).length > 1;
+    timeline.act(timeline.now + 1, [{ type: 'crash', machine: 1, write: 'lost' }]);
+    for (const word of ['soup', 'rice', 'tea']) {
+      applyActions(timeline, putAction(0, word));
+      timeline.advance(timeline.now + 20);
+    }
+    applyActions(timeline, { type: 'restart', machine: 1 });
+    timeline.advance(timeline.now + 5_000, () => timeline.last.transit.some(isShared));
+    const packet = present(applyActions(timeline, { type: 'freeze' }).transit.find(isShared));
+    const id = waitingRowId(packet, 1);
+    expect(deskAt(timeline, packet.to).rows.map((row) => row.id)).toContain(id);
+    const steps = pressAt(timeline, packet.to, { type: 'deliver', ids: [id] });
+    const { transit, arrived } = applyActions(timeline, ...steps);
+    const messages = messagesInPacket(packet);
+    expect(arrived.flatMap(messagesInPacket)).toEqual([messages[1]]);
+    const rest = present(transit.find((one) => one.id === packet.id));
+    expect(messagesInPacket(rest)).toEqual(messages.toSpliced(1, 1));
   });
 
   test('a clock keeps its drift through steps by hand, and stands still meanwhile', async () => {
@@ -199,16 +222,11 @@ describe('by hand', () => {
 
   test('a follower that stands for election wins at once, although the others heard a leader just now', async () => {
     const timeline = await frozenElection();
-    const frame = applyActions(
-      timeline,
-      { type: 'deliverAll' },
-      { type: 'crash', machine: 0, write: 'lost' },
-    );
-    const [stand] = pendingStepsAtMachine(frame, 2, frame.at, viewContextOf(timeline)).timers;
-    expect(stand?.actionText).toBe('Stand for election');
-    expect(
-      formatLogs(applyActions(timeline, ...(stand?.expire ?? []), { type: 'deliverAll' })),
-    ).toBe('down: - | - | leads 2: -');
+    applyActions(timeline, { type: 'deliverAll' }, { type: 'crash', machine: 0, write: 'lost' });
+    expect(deskAt(timeline, 2).timers[0]?.name).toBe('election');
+    const expire = pressAt(timeline, 2, { type: 'expire', timer: 'election' });
+    const frame = applyActions(timeline, ...expire, { type: 'deliverAll' });
+    expect(formatLogs(frame)).toBe('down: - | - | leads 2: -');
   });
 });
 
@@ -239,7 +257,7 @@ describe.each(protocolRows(protocolNames, ['noconsensus']))('%s alone', (protoco
     for (let i = 0; i < presses; i++) {
       const { last } = timeline;
       const machine = random.between(0, last.replicas.length - 1);
-      const waiting = pendingStepsAtMachine(last, machine, timeline.now, viewContextOf(timeline));
+      const { rows, timers } = deskAt(timeline, machine);
       const choices: (readonly ScriptAction[])[] = [
         instances
           ? [{ type: 'propose', machine, value: i % 2 ? 1 : 0 }]
@@ -251,10 +269,11 @@ describe.each(protocolRows(protocolNames, ['noconsensus']))('%s alone', (protoco
           last,
           timeline.script,
         ),
-        ...waiting.timers.map(({ expire }) => expire),
-        ...waiting.messages.map(({ deliver, faults }) =>
-          random.pick([deliver ?? [], deliver ?? [], ...faults.map(({ step }) => step)]),
-        ),
+        ...timers.map(({ name }) => pressAt(timeline, machine, { type: 'expire', timer: name })),
+        ...rows.slice(0, 8).map(({ id, acts }) => {
+          const type = random.pick(acts.filter((act) => act !== 'edit'));
+          return pressAt(timeline, machine, { type, ids: [id] });
+        }),
       ];
       timeline.act(timeline.now + 1, random.pick(choices));
       timeline.advance(timeline.now + random.between(0, 30));

@@ -16,7 +16,8 @@ export async function playTimeline(
   script: Script,
   same?: { of: SimulationTimeline; until: number },
 ): Promise<SimulationTimeline> {
-  const timeline = new SimulationTimeline(script, await protocolOfScript(script).harness(), same);
+  const harness = await protocolOfScript(script).harness();
+  const timeline = new SimulationTimeline(script, harness, same, true);
   runToCompletion(timeline.play());
   return timeline;
 }

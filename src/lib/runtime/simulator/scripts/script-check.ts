@@ -1,5 +1,6 @@
 /** Parses an untrusted script, and checks its static limits (T9). `work-meter.ts` checks the rest while it plays. */
 import * as v from 'valibot';
+import { mapPeers } from '#protocols/shared/checking/desk-act.ts';
 import {
   pastVersion,
   scriptSchema,
@@ -124,7 +125,9 @@ function stepsProblem({ world, steps }: Script): string | null {
     if (step.type === 'query' && step.key.length > limits.keyCharactersMax) {
       return `step ${i + 1} has a key of more than ${limits.keyCharactersMax} characters.`;
     }
-    if (step.type !== 'request' && JSON.stringify(step).length > budget.stepCharactersMax) {
+    // The schema bounds these two, and an edit with many changes needs more characters.
+    const isBounded = step.type === 'request' || step.type === 'desk';
+    if (!isBounded && JSON.stringify(step).length > budget.stepCharactersMax) {
       return `step ${i + 1} has more than ${formatThousands(budget.stepCharactersMax)} characters.`;
     }
     if (step.type !== 'turn') continue;
@@ -149,6 +152,11 @@ function machinesIn(step: ScriptStep): readonly number[] {
   if (step.type === 'membership') return [step.machine, ...step.voters, ...step.learners];
   if (step.type === 'link') return [step.machine, ...step.peers];
   if (step.type === 'heal') return step.core;
+  if (step.type === 'desk') {
+    const named = [step.machine];
+    mapPeers(step.act, (peer) => named.push(peer));
+    return named;
+  }
   return 'machine' in step ? [step.machine] : [];
 }
 

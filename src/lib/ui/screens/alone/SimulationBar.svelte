@@ -31,11 +31,6 @@
   const wide = new MediaQuery(media.wide);
   const heals = $derived(healAllActions(frame, cluster.branch.script));
   const seconds = $derived(Math.floor(timeTravel.position / 1_000));
-
-  function toggleByHand() {
-    cluster.isByHand = !cluster.isByHand;
-    if (cluster.isByHand) timeTravel.show(timeTravel.position);
-  }
 </script>
 
 {#snippet mainTools()}
@@ -50,7 +45,7 @@
     type="button"
     title="Stop time, and deliver each message yourself"
     aria-pressed={cluster.isByHand}
-    onclick={toggleByHand}
+    onclick={() => cluster.toggleByHand()}
   >
     <Icon name={cluster.isByHand ? 'check' : 'hand'} />By hand
   </button>

@@ -36,12 +36,14 @@
       return 'The others are shown as this replica last knew them. The time bar and the controls show what is true.';
     }
     const nextStop = stops.find(({ at }) => at > timeTravel.position);
-    // In *By hand* mode, point to the stop's button, because on a phone the manual steps hide the play button.
+    // In *By hand* mode, point to the stop's button, because on a phone the desk hides the play button.
     if (nextStop && cluster.isByHand) return `Press “${nextStop.title}” to see what happens next.`;
     if (nextStop) return 'Press play: it stops where there is something to see.';
     if (frame !== timeline.last) return 'If you act here, a new branch begins.';
     if (timeline.problem !== '') return `${timeline.problem} Go back, or change the cluster.`;
     if (timeline.isFull) return 'This branch is full. Go back, or change the cluster.';
+    if (!timeTravel.isPlaying && cluster.deskPlayback.isResting)
+      return 'Time stands still while a message is open. Press play to go on.';
     if (!timeTravel.isPlaying && timeline.isUnattended && !cluster.isByHand)
       return 'Nobody has acted for ten minutes, so time stands still. Press play to go on.';
     if (timeTravel.isPlaying) return 'Press a replica to control it. You can always go back.';

@@ -17,8 +17,8 @@
     type InspectorTab,
   } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
-  import ManualStepTable from './by-hand/ManualStepTable.svelte';
   import { simulatedControlsView } from './controls-view.ts';
+  import RingAndLogs from './RingAndLogs.svelte';
   import { autoWriterAction, inputScriptActions } from './script-actions.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import SimulationBar from './SimulationBar.svelte';
@@ -73,8 +73,8 @@
 
   const controls: ReplicaControls = {
     perform(action) {
-      if (action.type === 'operate' && action.operation.type === 'propose') {
-        // There are no other users, so the other replicas get random inputs.
+      if (action.type === 'operate' && action.operation.type === 'propose' && !cluster.isByHand) {
+        // There are no other users, so the other replicas get random inputs. By hand, the person gives each.
         void cluster.act(...inputScriptActions(frame, machine, action.operation.value));
       } else {
         void cluster.perform(action, machine);
@@ -107,7 +107,7 @@
     <button
       class="compact"
       type="button"
-      onclick={() => (cluster.machine = machines.findIndex((one) => one.id === id))}
+      onclick={() => cluster.control(machines.findIndex((one) => one.id === id))}
     >
       <Icon name="hand" size={16} /><Text value="Control {name}" />
     </button>
@@ -121,8 +121,12 @@
   </span>
 {/snippet}
 
-{#snippet stepsByHand()}
-  <ManualStepTable {cluster} onOpen={(seat) => layout.inspectSeat(seat)} />
+{#snippet desk()}
+  {#await import('./desk/SimulatedDesk.svelte') then { default: SimulatedDesk }}
+    <SimulatedDesk {cluster} />
+  {:catch}
+    <p class="surface" role="alert">The messages did not load. Check your network, and reload.</p>
+  {/await}
 {/snippet}
 
 <RoomLayout
@@ -130,8 +134,7 @@
   {picture}
   {inspector}
   timeBar={{ header: null, status, isSubjective: cluster.isSubjective }}
-  steps={cluster.isByHand ? stepsByHand : undefined}
-  areStepsWide
+  desk={cluster.isDeskOpen ? desk : undefined}
 >
   {#snippet bar()}
     <SimulationBar
@@ -161,14 +164,16 @@
     />
   {/snippet}
   {#snippet ring()}
-    <Ring
-      {picture}
-      onOpen={(seat) => layout.inspectSeat(seat)}
-      onPartition={(sides) => cluster.setPartition(sides)}
-      onLink={(fault) => controls.perform({ type: 'setLink', fault })}
-      onCloseLie={() => cluster.closeLie()}
-      {seatActions}
-    />
+    <RingAndLogs seats={cluster.isByHand && !inspector.isOpen ? machines : null}>
+      <Ring
+        {picture}
+        onOpen={(seat) => layout.inspectSeat(seat)}
+        onPartition={(sides) => cluster.setPartition(sides)}
+        onLink={(fault) => controls.perform({ type: 'setLink', fault })}
+        onCloseLie={() => cluster.closeLie()}
+        {seatActions}
+      />
+    </RingAndLogs>
   {/snippet}
   {#snippet details()}
     <SimulationDetails
@@ -189,7 +194,11 @@
       past={null}
       owner={machines[machine]?.name}
       {onKeepWriting}
-      inputHint={protocol.instances?.inputs === 'all' ? 'The others get random ones.' : ''}
+      isDeskOpen={cluster.isDeskOpen}
+      onDesk={() => (cluster.isDeskOpen ? cluster.closeDesk() : (cluster.isDeskOpen = true))}
+      inputHint={protocol.instances?.inputs === 'all' && !cluster.isByHand
+        ? 'The others get random ones.'
+        : ''}
     />
   {/snippet}
 </RoomLayout>

@@ -7,7 +7,6 @@ import { outageOf } from '#ui/panels/controls/fault-forecast.ts';
 import { leaderActionsOf } from '#ui/panels/controls/leader-actions.ts';
 import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
 import type { LieDescription } from '#ui/cluster/lies/lie-text.ts';
-import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { memberOfClient } from '#runtime/simulator/client-members.ts';
 import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
 import { machineViewsOf, type SimulationViewContext } from './simulated-picture.ts';
@@ -109,6 +108,3 @@ function headerOf(
     writingBlocker: null,
   };
 }
-
-export const isSeatIsolated = ({ faults }: SeatView, all: readonly SeatView[]): boolean =>
-  all.length > 1 && faults.filter(({ cut }) => cut === 'both').length === all.length - 1;

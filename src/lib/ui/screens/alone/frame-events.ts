@@ -5,7 +5,10 @@ import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
 import { seatIn, type ClusterState } from '#runtime/cluster/cluster-model.ts';
 import { replicaSettingsOf } from '#runtime/controls/actions.ts';
 import { Membership } from '#runtime/room/membership.ts';
-import type { ReplicaFrame } from './timeline-frame.ts';
+import type { ReplicaFrame, TimelineFrame } from './timeline-frame.ts';
+
+/** What the model gets of a frame. */
+export type ObservedFrame = Pick<TimelineFrame, 'replicas' | 'isFrozen' | 'desks' | 'holders'>;
 
 /**
  * The events that bring `cluster` to the state of `replicas`.
@@ -13,23 +16,22 @@ import type { ReplicaFrame } from './timeline-frame.ts';
  */
 export function* frameEventsOf(
   cluster: ClusterState,
-  {
-    replicas,
-    isFrozen,
-  }: { readonly replicas: readonly ReplicaFrame[]; readonly isFrozen: boolean },
+  { replicas, isFrozen, desks, holders }: ObservedFrame,
   changed: readonly ReplicaFrame[],
 ): Generator<ClusterEvent> {
   const { protocol, roster } = cluster.genesis;
   const { leaderTimers } = protocolNamed(protocol).terms;
   for (const frame of changed) {
     const { id: from, at, condition, summary, timers, unstored } = frame;
-    const isTicking = condition === 'running' && !isFrozen;
+    const isTicking = condition === 'running' && !isFrozen && holders.length === 0;
     const running = isTicking && timers.find(({ name }) => leaderTimers.includes(name));
     const timer = running
       ? { setAt: at + running.leftTicks - running.ticks, ticks: running.ticks }
       : null;
     const settings = replicaSettingsOf(frame);
-    yield { type: 'observed', from, replica: { condition, summary, timer, settings, unstored } };
+    const held = desks[replicas.indexOf(frame)]?.held.length ?? 0;
+    const replica = { condition, summary, timer, settings, unstored, held };
+    yield { type: 'observed', from, replica };
     const declaration = {
       behaviours: [...frame.lying],
       hasLied: frame.lies.length > 0,

@@ -45,6 +45,7 @@ const runSchema = v.pipe(
     machine: indexSchema,
     isSubjective: v.boolean(),
     isByHand: v.boolean(),
+    isDeskOpen: v.optional(v.boolean(), false),
     partitions: v.array(v.strictTuple([sideSchema, sideSchema])),
     carriedStore: v.nullable(
       v.object({

@@ -19,16 +19,24 @@ import {
   isLinkDegraded,
   type LinkFaultChange,
 } from '#runtime/controls/link-fault.ts';
+import type { DeskCommand } from '#runtime/tab/desk-view.ts';
+import { clearDeskActions, deskActionsOf } from './desk/desk-steps.ts';
+import { protocolOfScript } from './script-text.ts';
 import type { TimelineFrame } from './timeline-frame.ts';
 
 // Actions on one replica
 
+/** A desk of the simulator can also hold what is on its way. */
+export type MachineAction =
+  | ReplicaAction
+  | { readonly type: 'desk'; readonly command: DeskCommand };
+
 /** The steps that perform `action` on `machine` at the moment of `frame`. */
 export function scriptActionsOf(
-  action: ReplicaAction,
+  action: MachineAction,
   machine: number,
   frame: TimelineFrame,
-  { world }: Script,
+  script: Script,
 ): readonly ScriptAction[] {
   switch (action.type) {
     case 'crash':
@@ -60,8 +68,22 @@ export function scriptActionsOf(
       return [operate(frame, machine, action.operation)];
     case 'send':
       // A scenario may have fewer clients than machines.
-      return [send(machine % world.clients, action.command)];
+      return [send(machine % script.world.clients, action.command)];
+    case 'desk':
+      return atDesk(action.command, machine, frame, script);
   }
+}
+
+function atDesk(
+  command: DeskCommand,
+  machine: number,
+  frame: TimelineFrame,
+  script: Script,
+): readonly ScriptAction[] {
+  if (command.type === 'retry') return [{ type: 'retry', client: machine % script.world.clients }];
+  if (command.type !== 'expire') return deskActionsOf(command, machine, frame);
+  const { timer } = command;
+  return timerExpiryActions(protocolOfScript(script), frame.replicas.length, { machine, timer });
 }
 
 const machineIndexOf = ({ replicas }: TimelineFrame, id: ReplicaId): number =>
@@ -114,7 +136,7 @@ function deviceSteps(
 function healLinks(frame: TimelineFrame, machine: number): readonly ScriptAction[] {
   const peers =
     frame.replicas[machine]?.faults.map(({ peer }) => machineIndexOf(frame, peer)) ?? [];
-  return setCut(machine, peers, null);
+  return [...setCut(machine, peers, null), ...clearDeskActions(frame, machine)];
 }
 
 /**
@@ -186,7 +208,7 @@ export function unfreezeActions({ replicas }: TimelineFrame): readonly ScriptAct
   return [{ type: 'unfreeze' }, ...drifts];
 }
 
-/** Ends the faults of all links and devices, and the filters of `script`. */
+/** Ends the faults of all links, devices and desks, and the filters of `script`. */
 export function healAllActions(frame: TimelineFrame, { steps }: Script): readonly ScriptAction[] {
   const heals = frame.replicas.flatMap((_, machine) => heal(frame, machine));
   const last = steps.findLast(({ at, type }) => at <= frame.at && type.endsWith('filter'));

@@ -1,11 +1,12 @@
 /** Describes the steps of a script: for the list of events, and as the names of branches. */
+import type { DeskAct } from '#protocols/shared/checking/desk-act.ts';
 import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
 import type { Tone } from '#protocols/shared/contract/display/events.ts';
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import { isAccurateClock } from '#protocols/shared/contract/device-clock.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed, type AnyBuiltInOutline, type ProtocolName } from '#protocols/registry.ts';
-import { timerActionText } from '#ui/panels/controls/by-hand/pending-steps.ts';
+import { timerActionText } from '#ui/panels/desk/timer-text.ts';
 import { markCommandVerbatim } from '#ui/cluster/model/untrusted/mark-verbatim.ts';
 import { describeClockChange, describeDiskChange } from '#ui/cluster/model/seat-text.ts';
 
@@ -68,6 +69,7 @@ const sentences: Readonly<Record<ScriptAction['type'], readonly [Tone | null, st
   repeat: ['plain', 'The network repeats {nth} from {from} to {to}'],
   hold: ['plain', 'The network holds {nth} from {from} to {to}'],
   release: ['plain', 'The network releases {nth} from {from} to {to}'],
+  desk: [null, '{machine} {act}'],
   ring: [null, '{machine}’s timer expires: {timer}'],
 };
 
@@ -94,6 +96,37 @@ function endsFault(step: ScriptAction): boolean {
   if (step.type === 'clock') return isAccurateClock(step.clock);
   if (step.type === 'disk') return step.disk === null;
   return step.type === 'link' && !step.cut && !step.faults;
+}
+
+/** A step names a message only by its row. The list of events has the desk's own report, which names the kind. */
+function describeDeskAct(act: DeskAct<number>, script: Script): string {
+  switch (act.type) {
+    case 'stopAt': {
+      const kinds = act.kinds.map(
+        ({ direction, kind }) => `${direction === 'in' ? 'incoming' : 'outgoing'} ${kind}`,
+      );
+      return `stops at ${kinds.length > 0 ? joinNames(kinds) : 'no message'}`;
+    }
+    case 'send':
+    case 'prepare': {
+      const namesOf = (machines: readonly number[]): string =>
+        joinNames(machines.map((machine) => endpointNameIn(script, machine)));
+      const word = act.changes.find((change) => change.type === 'word')?.value;
+      const edit = word === undefined ? 'an edited message' : `“${word}”`;
+      const versions = [
+        ...(act.edited.length > 0 ? [`${edit} to ${namesOf(act.edited)}`] : []),
+        ...(act.original.length > 0 ? [`the original to ${namesOf(act.original)}`] : []),
+      ];
+      const verb = act.type === 'send' ? 'sends' : 'prepares to send';
+      return `${verb} ${versions.join(', and ') || 'nothing'}`;
+    }
+    case 'unprepare':
+      return 'cancels its prepared edit';
+    case 'clear':
+      return 'lets all its messages pass';
+    default:
+      return `${act.type}s ${act.ids.length === 1 ? 'a message' : `${act.ids.length} messages`}`;
+  }
 }
 
 /** Texts for the fields that are neither machines nor plain values. */
@@ -128,6 +161,8 @@ function specialFieldTexts(step: ScriptAction, script: Script): Readonly<Record<
     case 'link':
       if (step.cut) return { cut: cuts[step.cut] };
       return { cut: step.faults ? 'has a bad link to' : 'has a good link again to' };
+    case 'desk':
+      return { act: describeDeskAct(step.act, script) };
     case 'ring':
       return { timer: timerActionText(protocolOfScript(script).terms, step.timer).toLowerCase() };
     default:

@@ -9,7 +9,6 @@ import type {
 } from '#protocols/shared/checking/scenario.ts';
 import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { SuperviseOptions } from '#runtime/budget/supervisor.ts';
 import {
@@ -25,7 +24,9 @@ import { type DrawnLie, drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
 import { type PlaybackRate, TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import type { PastStagePicture, StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { withoutAbsentReceivers } from '#ui/cluster/lies/told-lies.ts';
-import { partitionActions, scriptActionsOf } from './script-actions.ts';
+import { partitionActions, scriptActionsOf, type MachineAction } from './script-actions.ts';
+import { DeskPlayback } from './desk/desk-playback.svelte.ts';
+import { clearDeskActions, waitingRowsAt } from './desk/desk-steps.ts';
 import { divergenceTickOf, type SimulationBranch } from './branches/branch-tree.ts';
 import type { TimelineFrame } from './timeline-frame.ts';
 import {
@@ -45,7 +46,7 @@ export interface SimulationSetup {
   readonly scenario: Scenario;
   /** The initial playback state: playing (`running`), or paused at the script's `start` or `end`. */
   readonly at: 'running' | 'start' | 'end';
-  /** The machine whose controls are shown first; 0 by default. */
+  /** The machine whose controls are shown first. By default that of the last step at a desk, or 0. */
   readonly machine?: number;
   /** A warning to show when the cluster opens. */
   readonly warning?: string;
@@ -69,6 +70,7 @@ export interface ClusterSnapshot {
   readonly machine: number;
   readonly isSubjective: boolean;
   readonly isByHand: boolean;
+  readonly isDeskOpen: boolean;
   readonly partitions: readonly PartitionSides[];
   readonly carriedStore: StoreView | null;
 }
@@ -91,7 +93,10 @@ export class SimulatedCluster {
   machine = $state(0);
   /** Whether the stage shows only what the selected `machine` can know. */
   isSubjective = $state(false);
+  /** Whether each act freezes the cluster. The desk is then open, because it lists what waits. */
   isByHand = $state(false);
+  isDeskOpen = $state(false);
+  readonly deskPlayback = new DeskPlayback(this);
   /** The view in which the screen opens, if the setup names one. */
   firstView: ScriptView | undefined;
   /** The state that an epoch without a log passes on to the next. */
@@ -131,6 +136,10 @@ export class SimulatedCluster {
   /** The index of the timeline frame that the stage shows. */
   readonly event = $derived(this.timeline.indexAt(this.timeTravel.position));
   readonly frame = $derived(this.timeline.frames[this.event] as TimelineFrame);
+  /** Whether the messages in flight wait for the person. */
+  readonly isStepping = $derived(
+    this.frame.isFrozen || (this.isByHand && !this.timeTravel.isPlaying),
+  );
   readonly viewContext: SimulationViewContext = $derived({
     genesis: { ...this.timeline.genesis, epoch: this.branch.epoch + 1 },
     name: this.timeline.observer.name,
@@ -139,7 +148,10 @@ export class SimulatedCluster {
   readonly machines = $derived(
     this.isSubjective
       ? subjectiveMachineViews(this.timeline.frames, this.event, this.viewContext)
-      : machineViewsOf(this.frame, this.viewContext),
+      : machineViewsOf(this.frame, this.viewContext).map((seat, machine) => {
+          const waiting = this.isDeskOpen && waitingRowsAt(this.frame, machine, this.isStepping);
+          return waiting ? { ...seat, waiting: waiting.length } : seat;
+        }),
   );
   /** The partition at the moment on the stage; `null`: there is none. */
   readonly partition = $derived(simulatedPartition(this.frame, this.viewContext, this.#partitions));
@@ -183,7 +195,7 @@ export class SimulatedCluster {
   /** Starts a new epoch from `setup`. Before the first epoch has started, only `progress` and `problem` may be read. */
   open(setup: SimulationSetup | Promise<SimulationSetup>): Promise<void> {
     return this.#change(async () => {
-      const { scenario, at, machine = 0, warning = '', endDigest, view, check } = await setup;
+      const { scenario, at, machine, warning = '', endDigest, view, check } = await setup;
       const { script, versions } = scenario;
       await check?.({ signal: this.#work.signal, onProgress: (share) => (this.progress = share) });
       const timeline = await this.#simulate(
@@ -192,7 +204,9 @@ export class SimulatedCluster {
       );
       const epoch = this.epochs.length;
       this.epochs = [...this.epochs, scenario];
-      this.machine = machine;
+      const lastAtDesk = script.steps.findLast((step) => step.type === 'desk')?.machine;
+      this.machine = machine ?? lastAtDesk ?? 0;
+      this.deskPlayback.opened = null;
       this.firstView = view;
       this.#show(this.#addBranch(epoch, timeline.script), timeline);
       for (const { steps, at: until } of versions[0]?.stops ?? []) {
@@ -205,6 +219,7 @@ export class SimulatedCluster {
       this.timeTravel.closeBar();
       this.timeTravel.rate = script.world.pace ? 1 : 0.1;
       this.isByHand = this.frame.isFrozen && !scenario.showsPicture;
+      this.isDeskOpen = this.isByHand || lastAtDesk !== undefined;
       this.problem = endsOtherwise(timeline, endDigest) ? otherEndWarning : warning;
       if (at === 'running') this.timeTravel.toggle();
     });
@@ -225,6 +240,7 @@ export class SimulatedCluster {
       machine: this.machine,
       isSubjective: this.isSubjective,
       isByHand: this.isByHand,
+      isDeskOpen: this.isDeskOpen,
       partitions: this.#partitions,
       carriedStore: this.carriedStore,
     };
@@ -241,6 +257,7 @@ export class SimulatedCluster {
       this.machine = snapshot.machine;
       this.isSubjective = snapshot.isSubjective;
       this.isByHand = snapshot.isByHand;
+      this.isDeskOpen = snapshot.isDeskOpen || snapshot.isByHand;
       this.#partitions = snapshot.partitions;
       this.carriedStore = snapshot.carriedStore;
       this.#show(branch, timeline);
@@ -251,19 +268,41 @@ export class SimulatedCluster {
     });
   }
 
-  /** The steps that perform a person's `action` on `machine` at the moment on the stage. */
-  stepsFor(action: ReplicaAction, machine: number): readonly ScriptAction[] {
-    return scriptActionsOf(action, machine, this.frame, this.branch.script);
-  }
-
   /** Adds the steps `wanted` at the moment on the stage. In the mode *By hand*, it also freezes time. */
   act(...wanted: readonly ScriptAction[]): Promise<void> {
     return this.#change(() => this.#act(wanted));
   }
 
   /** Like {@link act}, for a replica's `action`. Its steps are computed only after earlier changes have finished. */
-  perform(action: ReplicaAction, machine: number): Promise<void> {
-    return this.#change(() => this.#act(this.stepsFor(action, machine)));
+  perform(action: MachineAction, machine: number): Promise<void> {
+    return this.#change(() =>
+      this.#act(scriptActionsOf(action, machine, this.frame, this.branch.script)),
+    );
+  }
+
+  /** Gives the dock and the desk to `machine`. The former desk keeps what it holds. */
+  control(machine: number): void {
+    if (machine !== this.machine) this.deskPlayback.open(null);
+    this.machine = machine;
+  }
+
+  /** Pauses and opens the desk, or ends the mode *By hand*. */
+  toggleByHand(): void {
+    if (this.isByHand) return void this.closeDesk();
+    this.isByHand = this.isDeskOpen = true;
+    this.deskPlayback.reset();
+    this.timeTravel.show(this.timeTravel.position);
+  }
+
+  /** As in a room, all desks let go of what they hold. In the past they do not, because that would begin a branch. */
+  closeDesk(): Promise<void> {
+    this.isByHand = this.isDeskOpen = false;
+    return this.#change(async () => {
+      const { frame, timeline } = this;
+      const clears = frame.desks.flatMap((_, machine) => clearDeskActions(frame, machine));
+      if (frame === timeline.last) await this.#act(clears);
+      this.deskPlayback.open(null);
+    });
   }
 
   /** Makes or changes the partition. `null` heals it. */
@@ -281,6 +320,7 @@ export class SimulatedCluster {
       const branch = this.branches[number - 1] as SimulationBranch;
       const timeline = await this.timelineOf(branch);
       if (branch.epoch !== this.branch.epoch) this.machine = 0;
+      this.deskPlayback.reset();
       this.#show(branch, timeline);
       // Keep the time bar closed if it was closed: stops and branches have their own buttons.
       const { isBarOpen } = this.timeTravel;
@@ -376,10 +416,12 @@ export class SimulatedCluster {
     // Manual steps are spaced apart in time, so that the time bar can show and play them one by one.
     const isAtRest = frame.isFrozen && !frame.isFlowing;
     const at = until + (isAtRest ? 2 * timeline.simulation.timing.heartbeatTicks : 1);
-    if (frame !== timeline.last) return this.#branchOff(until, at, actions);
-    timeline.act(Math.max(at, timeline.now + 1), actions);
-    this.#show(this.branch, timeline);
-    timeTravel.seek(timeline.now);
+    if (frame === timeline.last) {
+      timeline.act(Math.max(at, timeline.now + 1), actions);
+      this.#show(this.branch, timeline);
+      timeTravel.seek(timeline.now);
+    } else await this.#branchOff(until, at, actions);
+    this.deskPlayback.afterAct(actions);
   }
 
   #passes({ script }: SimulationBranch, stop: CaptionedStop): boolean {
@@ -409,11 +451,8 @@ export class SimulatedCluster {
     const until = isAlike
       ? Math.min(script.until, divergenceTickOf(shown.steps, script.steps) - 1)
       : 0;
-    const timeline = new SimulationTimeline(
-      script,
-      harness,
-      until > 0 ? { of: this.timeline, until } : undefined,
-    );
+    const same = until > 0 ? { of: this.timeline, until } : undefined;
+    const timeline = new SimulationTimeline(script, harness, same, true);
     await this.runWithProgress(timeline.play(), budgetMs);
     return timeline;
   }

@@ -6,7 +6,6 @@ import { isLinkCut } from '#runtime/controls/link-fault.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { epochTimingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
-import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import { drawnLieOf, withoutLiar } from '#ui/cluster/lies/drawn-lie.ts';
 import {
   inFlightMessagesMax,
@@ -17,6 +16,7 @@ import {
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { type SeatView } from '#runtime/cluster/seat-view.ts';
+import { messagesInPacket } from './desk/desk-steps.ts';
 import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
 import type { SimulationTimeline } from './simulation-timeline.ts';
 import { seatViewsOf, type Viewer } from '#runtime/cluster/seat-views.ts';
@@ -130,9 +130,6 @@ export function subjectiveMachineViews(
     };
   });
 }
-
-export const messagesInPacket = ({ packet }: PacketInTransit): readonly unknown[] =>
-  packet.type === 'envelope' ? packet.envelope.messages : [];
 
 /** The animation of a waiting packet: so long that its dot appears to stand still near the receiver. */
 const waits = { startedAt: -8e9, durationMs: 1e10 } as const;

@@ -1,8 +1,10 @@
 /** Lets the time bar drive a simulated cluster, which is simulated lazily as playback advances. */
+import { deskLieId } from '#protocols/shared/checking/desk-act.ts';
 import type { CaptionedStop } from '#protocols/shared/checking/scenario.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { Stopwatch } from '#runtime/budget/time-budget.ts';
 import type { SimulatedTimeControl } from '#ui/cluster/time/time-travel.svelte.ts';
+import type { DeskPlayback } from './desk/desk-playback.svelte.ts';
 import { unfreezeActions } from './script-actions.ts';
 import type { SimulationTimeline } from './simulation-timeline.ts';
 
@@ -15,6 +17,7 @@ interface TimelineSource {
   readonly timeline: SimulationTimeline;
   readonly stops: readonly CaptionedStop[];
   readonly progress: number | null;
+  readonly deskPlayback: DeskPlayback;
 }
 
 /**
@@ -28,6 +31,7 @@ export function createSimulatedTimeControl(
   function resume(): void {
     const { timeline } = cluster;
     timeline.attend();
+    cluster.deskPlayback.reset();
     if (!timeline.last.isFrozen) return;
     timeline.act(timeline.now + 1, unfreezeActions(timeline.last));
     onExtended();
@@ -51,23 +55,30 @@ export function createSimulatedTimeControl(
     resume,
     stops() {
       const { violation } = cluster.timeline.observer;
-      // A lie with two words plays on, because its first violation comes before the others have got their words.
+      // A lie with two words or an edit plays on, because its first violation comes before the others have got their words.
       const hasWords = cluster.timeline.last.replicas.some(({ lying }) =>
-        lying.some(({ words }) => words),
+        lying.some(({ what, words }) => words || what === deskLieId),
       );
       // Also stop at the violation, unless the scenario has a stop there or later, whose caption describes it.
       const all =
         violation && !hasWords && cluster.stops.every(({ at }) => at < violation.at)
           ? [violation]
           : [];
-      return [...cluster.stops, ...all].map(({ at }) => at);
+      const moments = [...cluster.stops, ...all].map(({ at }) => at);
+      const { lastChance } = cluster.deskPlayback;
+      return lastChance === null ? moments : [...moments, lastChance].sort((a, b) => a - b);
     },
     goOn(to) {
-      const { timeline } = cluster;
+      const { timeline, deskPlayback } = cluster;
       if (timeline.last.isFrozen || timeline.isFull || timeline.isUnattended) return false;
+      if (timeline.now >= deskPlayback.restsAt) {
+        deskPlayback.restsAt = Infinity;
+        return false;
+      }
+      const until = Math.min(Math.floor(to), deskPlayback.restsAt);
       const deadline = performance.now() + busyMsMax;
       const isWatched = cluster.progress === null && !document.hidden;
-      if (isWatched) timeline.advance(Math.floor(to), () => performance.now() > deadline);
+      if (isWatched) timeline.advance(until, () => performance.now() > deadline);
       return true;
     },
     eventFrom(position, by) {

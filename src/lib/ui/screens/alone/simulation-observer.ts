@@ -1,9 +1,11 @@
 /** Observes a simulation, and keeps its event log, its commands, its first violation and its space–time diagram. */
 import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts';
-import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
+import { ownerOf, type MemberId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import { timerActionText } from '#ui/panels/controls/by-hand/pending-steps.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
+import { timerActionText } from '#ui/panels/desk/timer-text.ts';
 import type { ClientCommand } from '#runtime/controls/actions.ts';
+import type { DeskDeed } from '#runtime/desk/desk.ts';
 import { commandDigestsIn } from '#runtime/host/executed-digests.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
@@ -14,6 +16,7 @@ import { wrongAnswerIn } from '#runtime/simulator/checks/history.ts';
 import type { ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
+import { describeDeed } from '#ui/cluster/model/events/desk-texts.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
 import { machineConditionOf, type TimelineFrame } from './timeline-frame.ts';
@@ -21,7 +24,7 @@ import { endpointNameIn, protocolOfScript, describeScriptStep } from './script-t
 import { convictionIdOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { seatIn } from '#runtime/cluster/cluster-model.ts';
 import { ClusterPresenter } from '#ui/cluster/model/cluster-presenter.ts';
-import { frameEventsOf } from './frame-events.ts';
+import { frameEventsOf, type ObservedFrame } from './frame-events.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 
 /** A simulated run has no time of day: screens show the time since its start. */
@@ -52,7 +55,7 @@ export class SimulationObserver {
   #calls = 0;
   #evidenceSeen = 0;
   /** The frame that the model was last brought to. */
-  #shown: Pick<TimelineFrame, 'replicas' | 'isFrozen'> | null = null;
+  #shown: ObservedFrame | null = null;
   readonly #summaries = new Map<MemberId, ReplicaSummary>();
   #cause = '';
   #reportedAt = -1;
@@ -97,7 +100,7 @@ export class SimulationObserver {
     const { idOf, machines } = this.#playback.simulation;
     const { tone, text } = describeScriptStep(step, this.#script);
     if (tone) this.eventLog.add(text, tone, 'machine' in step ? [idOf(step.machine)] : []);
-    if (step.type === 'turn') this.#declareLies(idOf(step.machine));
+    if (step.type === 'turn') this.declareLies(idOf(step.machine));
     if (step.type === 'crash') this.#reportLostWrites(step.machine);
     // Use the step as the frame's cause, except for deliveries and freezes: the replica's event names the message.
     if (!['deliver', 'deliverAll', 'freeze'].includes(step.type)) this.#cause = text;
@@ -106,10 +109,27 @@ export class SimulationObserver {
       this.presenter.steps.chart.become(one.self, machineConditionOf(one), step.at);
   }
 
+  /** A held message is the cause of its frame. Any other deed follows a step, whose sentence names the words. */
+  addDeed(from: ReplicaId, { act, direction, kind: name, peers }: DeskDeed): void {
+    const deed = { act, direction, name, peers: [...peers], count: 1 };
+    this.#flush();
+    this.presenter.add({ type: 'deed', from, deed });
+    if (act === 'hold') this.#cause = `${this.name(from)} ${describeDeed(deed, this.name)}`;
+  }
+
+  /** Tells the model at once, because it must not compare what a liar executes. */
+  declareLies(from: MemberId): void {
+    const { model } = this.presenter;
+    const behaviours = [...this.#playback.simulation.liars.of(from)];
+    const declaration = { ...seatIn(model.state, from).declaration, behaviours };
+    model.apply({ type: 'declared', from, declaration }, this.eventLog.now());
+  }
+
   /** Reports everything since the last call. */
   nextReport(): FrameReport {
     const { simulation } = this.#playback;
     this.#flush();
+    this.#reportHolders();
     this.#reportCommands();
     this.#reportEvidence();
     this.#reportViolation();
@@ -141,9 +161,7 @@ export class SimulationObserver {
   }
 
   /** Brings the model to the state of `frame`, and returns what a frame keeps of it. */
-  show(
-    frame: Pick<TimelineFrame, 'replicas' | 'isFrozen'>,
-  ): Pick<TimelineFrame, 'cluster' | 'reports'> {
+  show(frame: ObservedFrame): Pick<TimelineFrame, 'cluster' | 'reports'> {
     const { model } = this.presenter;
     const before = this.#shown?.isFrozen === frame.isFrozen ? this.#shown.replicas : [];
     const changed = frame.replicas.filter((replica, i) => replica !== before[i]);
@@ -172,12 +190,11 @@ export class SimulationObserver {
     }
   }
 
-  /** Tells the model at once, because it must not compare what a liar executes. */
-  #declareLies(from: MemberId): void {
-    const { model } = this.presenter;
-    const behaviours = [...this.#playback.simulation.liars.of(from)];
-    const declaration = { ...seatIn(model.state, from).declaration, behaviours };
-    model.apply({ type: 'declared', from, declaration }, this.eventLog.now());
+  #reportHolders(): void {
+    const { desks, idOf } = this.#playback.simulation;
+    const holders = desks.holders.map(idOf);
+    if (!isSame(holders, this.presenter.state.clockHolders))
+      this.presenter.add({ type: 'clockStop', holders });
   }
 
   #reportLostWrites(machine: number): void {
@@ -197,6 +214,7 @@ export class SimulationObserver {
     if (cause.type === 'timeout') {
       return `’s timer expires: ${timerActionText(protocol.terms, cause.timer).toLowerCase()}`;
     }
+    if (cause.type === 'edit') return ' sends an edited message';
     if (cause.type === 'request') return ' gets a command';
     if (cause.type !== 'receive') return cause.type === 'start' ? ' starts' : ' continues';
     if (cause.from === self) return ' has written to its disk';

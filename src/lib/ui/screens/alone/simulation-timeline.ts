@@ -3,6 +3,7 @@
  * simulation. During a freeze, one manual step and all its effects are one frame; “Deliver all” has one frame per round
  * of messages.
  */
+import { deskLieId } from '#protocols/shared/checking/desk-act.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import { stepsAt, type ScriptAction, type Script } from '#protocols/shared/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -13,7 +14,11 @@ import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/
 import { createEventLoopYielder, Stopwatch } from '#runtime/budget/time-budget.ts';
 import { sumMessageTotals } from '#runtime/host/message-tally.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
-import { describeStepInput, type RecordedStep } from '#runtime/replay/recorded-step.ts';
+import {
+  describeStepInput,
+  wholeMessagesOf,
+  type RecordedStep,
+} from '#runtime/replay/recorded-step.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import { endDigestOf } from '#runtime/simulator/scripts/end-digest.ts';
 import type { StoredScript } from '#runtime/simulator/scripts/script-check.ts';
@@ -28,7 +33,12 @@ import {
   type HistoryMoment,
   type StageHistory,
 } from '#ui/cluster/time/stage-history.ts';
-import { lieScheduleAfter, ReplicaFrameBuilder, type TimelineFrame } from './timeline-frame.ts';
+import {
+  desksAfter,
+  lieScheduleAfter,
+  ReplicaFrameBuilder,
+  type TimelineFrame,
+} from './timeline-frame.ts';
 import { simulatedPicture } from './simulated-picture.ts';
 import { SimulationObserver, simulatedWallClockZero } from './simulation-observer.ts';
 import { endpointNameIn } from './script-text.ts';
@@ -77,12 +87,14 @@ export class SimulationTimeline {
   /**
    * Starts the machines. The steps of tick 0 are played like all later ones.
    * @param same another timeline that is identical up to `until`, whose frames are reused
+   * @param hasDesks whether people may act at the message desks. Listing every message takes time and memory
    * @throws if this version does not have the script's bug
    */
   constructor(
     script: Script,
     harness: AnyHarness,
     same?: { of: SimulationTimeline; until: Ticks },
+    hasDesks = false,
   ) {
     this.harness = harness;
     this.#script = { ...script, steps: [...script.steps] };
@@ -91,6 +103,12 @@ export class SimulationTimeline {
     const { protocol } = harness;
     this.#playback = playbackOf(this.#script, harness, {
       hasForensics: true,
+      ...(hasDesks && { hasDesks }),
+      onDeed: (self, deed) => {
+        this.observer.addDeed(self, deed);
+        // A prepared edit declares a lie, and a held message stops the clocks, without a step of the script.
+        this.#change = 'a step';
+      },
       spend: (now) => {
         if (this.#stall.read() <= this.stallMsMax) return;
         throw runTooBusyError(now, 'one moment takes too long to simulate');
@@ -102,6 +120,7 @@ export class SimulationTimeline {
       },
       lied: (self, what, lie) => {
         const report = describeLie(protocol, what, lie);
+        if (what === deskLieId) this.observer.declareLies(self);
         if (report) this.#replicas.get(self)?.lied(report);
       },
       arrived: (one) => {
@@ -237,6 +256,8 @@ export class SimulationTimeline {
             input: describeStepInput(cause),
             before,
             after,
+            messages: wholeMessagesOf(this.harness.protocol, cause, traced.effects),
+            voters: this.genesis.roster.map(({ id }) => id),
           };
         before = after;
       },
@@ -310,14 +331,16 @@ export class SimulationTimeline {
   }
 
   #capture(): void {
-    const { network, timing } = this.simulation;
+    const { network, timing, machines } = this.simulation;
+    const { holders } = this.simulation.desks;
     const at = this.now;
     const report = this.observer.nextReport();
     const arrived = this.#arrived;
-    const change = this.#change;
+    const before = this.frames.at(-1);
+    // When the clocks stop or start, the timers of all replicas must be read again.
+    const change = before?.holders.length === holders.length ? this.#change : 'a step';
     this.#arrived = [];
     this.#change = null;
-    const before = this.frames.at(-1);
     if (before && before.at > at) return;
     // For the last frame reused from another timeline, run the frame builders anyway, so that they continue from it.
     const isKnown = before?.at === at && at > 0;
@@ -338,7 +361,8 @@ export class SimulationTimeline {
     }
     const isFrozen = network.frozenAt !== null;
     const isFlowing = this.#isFlowing;
-    const { cluster, reports } = this.observer.show({ replicas, isFrozen });
+    const desks = desksAfter(before?.desks, machines);
+    const { cluster, reports } = this.observer.show({ replicas, isFrozen, desks, holders });
     const frame = {
       at,
       replicas,
@@ -346,6 +370,8 @@ export class SimulationTimeline {
       arrived,
       isFrozen,
       isFlowing,
+      desks,
+      holders,
       cluster,
       reports,
       lieSchedule: lieScheduleAfter(

@@ -9,6 +9,7 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import type { AnyProtocol } from '#protocols/registry.ts';
 import { replicaSettingsOf, type ReplicaSettings } from '#runtime/controls/actions.ts';
 import { isLinkFaulty, noLinkFault, type LinkFault } from '#runtime/controls/link-fault.ts';
+import type { DeskState } from '#runtime/desk/desk.ts';
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import type { LeaderChange } from '#runtime/host/leader-change-tally.ts';
 import { sumMessageTotals, MessageTally, type MessageTotals } from '#runtime/host/message-tally.ts';
@@ -69,6 +70,10 @@ export interface TimelineFrame {
   readonly isFrozen: boolean;
   /** Whether “Deliver all” is in progress: pending packets arrive in the next tick, unless a script step comes first. */
   readonly isFlowing: boolean;
+  /** The message desk of each machine; `null` while it is down, and in a timeline without desks. */
+  readonly desks: readonly (DeskState | null)[];
+  /** The machines whose desks have stopped the clocks. */
+  readonly holders: readonly number[];
   /** The commands of all clients except the automatic `writer`. */
   readonly commands: readonly CommandHistoryEntry[];
   /** The client that sent each command, by the command's id. */
@@ -126,6 +131,20 @@ export function lieScheduleAfter(
     })),
     presses: commands.at(-1)?.id ?? 0,
   });
+}
+
+/** The state of each machine's desk. It shares all that has not changed with `before`. */
+export function desksAfter(
+  before: TimelineFrame['desks'] | undefined,
+  machines: readonly SimulatedMachine[],
+): TimelineFrame['desks'] {
+  const desks = machines.map(({ desk }, i) => {
+    const [old, state] = [before?.[i], desk?.state];
+    if (!old || !state) return state ?? null;
+    const keys = Object.keys(state) as (keyof DeskState)[];
+    return keys.every((key) => state[key] === old[key]) ? old : state;
+  });
+  return before?.every((old, i) => old === desks[i]) ? before : desks;
 }
 
 export function machineConditionOf({

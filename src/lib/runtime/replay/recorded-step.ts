@@ -1,6 +1,7 @@
 /** Finds one step in a recording, and the state of the replica before and after it. */
 import * as v from 'valibot';
-import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
+import { protocolNamed, type AnyOutline, type RoomProtocolName } from '#protocols/registry.ts';
+import type { Direction } from '#protocols/shared/checking/desk-act.ts';
 import { type ReplicaSummary, summarySchema } from '#protocols/shared/contract/display/summary.ts';
 import {
   isIncarnationHeader,
@@ -13,14 +14,29 @@ import {
   describeRequests,
   type MessageDescription,
 } from '#runtime/tab/message-description.ts';
-import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
+import { type ClientMessage, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { limits } from '#protocols/shared/contract/limits.ts';
+import { FileError } from '#protocols/shared/contract/sandbox.ts';
+import { validateLieMessage } from '#runtime/lie/messages.ts';
 import { ReplayedIncarnation, type LoadSandbox } from './replayed-incarnation.ts';
+
+/** A whole message. It fits its protocol's schema, but one that the replica sent may lack its signatures. */
+export interface StepMessage {
+  readonly direction: Direction;
+  /** Its sender, or its receivers. */
+  readonly peers: readonly MemberId[];
+  readonly message: unknown;
+}
 
 export interface RecordedStep {
   readonly protocol: RoomProtocolName;
   /** The message, requests or operation that the replica received. For other events it has no fields. */
   readonly input: MessageDescription;
+  /** The message that it received, and then those that it sent. */
+  readonly messages: readonly StepMessage[];
+  /** The epoch's voters, in roster order. */
+  readonly voters: readonly MemberId[];
   readonly before: ReplicaSummary;
   readonly after: ReplicaSummary;
 }
@@ -65,13 +81,46 @@ export async function findRecordedStep(
       await replayed?.playLine(line);
       const after = replayed?.summary;
       if (line.type !== 'step' || !replayed || !before || !after) continue;
-      const { protocol } = replayed.head.genesis;
+      const { protocol, roster } = replayed.head.genesis;
       const schema = summarySchema(protocolNamed(protocol).detail);
       if (!v.is(schema, before) || !v.is(schema, after)) return null;
-      return { protocol, input: describeStepInput(line.event), before, after };
+      const messages = wholeMessagesOf(protocolNamed(protocol), line.event, replayed.effects);
+      const voters = roster.map(({ id }) => id);
+      return { protocol, input: describeStepInput(line.event), messages, voters, before, after };
     }
   }
   return null;
+}
+
+const receiveSchema = v.object({ from: replicaIdSchema, message: v.unknown() });
+const sendSchema = v.object({
+  type: v.literal('send'),
+  to: v.pipe(v.array(replicaIdSchema), v.maxLength(2 * limits.votersMax)),
+  message: v.unknown(),
+});
+const stepMessagesMax = 64;
+
+/** The messages of a step, without those that do not fit the schema: a liar or a forged recording may have any. */
+export function wholeMessagesOf(
+  protocol: AnyOutline,
+  event: unknown,
+  effects: readonly unknown[],
+): StepMessage[] {
+  const received: StepMessage[] = v.is(receiveSchema, event)
+    ? [{ direction: 'in', peers: [event.from], message: event.message }]
+    : [];
+  const sent = effects
+    .filter((effect) => v.is(sendSchema, effect))
+    .map(({ to, message }): StepMessage => ({ direction: 'out', peers: to, message }));
+  return [...received, ...sent].slice(0, stepMessagesMax).filter(({ message }) => {
+    try {
+      validateLieMessage(message, protocol, 'This');
+      return true;
+    } catch (error) {
+      if (error instanceof FileError) return false;
+      throw error;
+    }
+  });
 }
 
 /** Describes the input of a step. */

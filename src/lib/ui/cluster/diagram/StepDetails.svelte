@@ -6,6 +6,7 @@
   import { formatLatency } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { getMomentShower } from '#ui/cluster/time/time-travel-context.ts';
+  import FromRecording from './FromRecording.svelte';
   import StateDiff from './StateDiff.svelte';
   import { firstReceivingPointOf } from './keyboard-navigation.ts';
   import { loadRuleText } from './rule-text.ts';
@@ -26,6 +27,9 @@
   const effect = $derived(firstReceivingPointOf(point));
   const sentences = $derived(describeStep(point, context));
   const rules = $derived(new Set(sentences.flatMap(({ rule }) => rule ?? [])));
+
+  let found: ReturnType<RecordedStepFinder> | undefined;
+  const find = () => (found ??= findStep(point));
 
   const meaning = (message: MessageSummary) =>
     room.screen.terms.letters.find((one) => one.messageType === context.filterText(message.name))
@@ -51,6 +55,12 @@
       <p class="small soft"><Text value={meaning(received.message)} /></p>
     </section>
   {/if}
+  {#if point.event?.cause.type === 'edit'}
+    <section>
+      <h4 class="small soft">Caused by</h4>
+      <p>A person at the message desk. The replica’s protocol took no part in it.</p>
+    </section>
+  {/if}
   {#if point.sent.length > 0}
     <section>
       <h4 class="small soft">Sent</h4>
@@ -64,6 +74,17 @@
       </ul>
     </section>
   {/if}
+  {#if received || point.sent.length > 0}
+    <FromRecording label="Whole messages" {find}>
+      {#snippet children(step)}
+        {#await import('./StepMessages.svelte') then { default: StepMessages }}
+          <StepMessages {step} {context} />
+        {:catch}
+          <p class="soft" role="status">The view of messages could not be loaded.</p>
+        {/await}
+      {/snippet}
+    </FromRecording>
+  {/if}
   {#each rules as rule (rule)}
     {#await loadRuleText(rule) then text}
       <section>
@@ -72,7 +93,11 @@
       </section>
     {/await}
   {/each}
-  {#if point.event}<StateDiff {point} {context} {findStep} />{/if}
+  {#if point.event}
+    <FromRecording label="State before and after" {find}>
+      {#snippet children(step)}<StateDiff {step} {context} />{/snippet}
+    </FromRecording>
+  {/if}
   <div class="go">
     <button
       type="button"

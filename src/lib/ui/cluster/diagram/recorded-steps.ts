@@ -6,13 +6,19 @@ import type { RecordedStep } from '#runtime/replay/recorded-step.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { messageDescriptionSchema } from '#runtime/tab/message-description.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
+import type { Moderate } from '#ui/cluster/message/message-text.ts';
 import type { SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 
 /** Thrown if this tab is not allowed to request the recording. */
 export class RecordingAccessError extends Error {}
 
-export type RecordedStepFinder = (point: SpaceTimePoint) => Promise<RecordedStep | null>;
+export interface FoundStep extends RecordedStep {
+  /** In a room, tags the untrusted text in a part of `messages`. The other fields have their tags already. */
+  readonly tag?: Moderate;
+}
+
+export type RecordedStepFinder = (point: SpaceTimePoint) => Promise<FoundStep | null>;
 
 /** @returns a function that resolves to `null` if nobody has a recording of the step */
 export function createStepFinder(session: ScreenSession): RecordedStepFinder {
@@ -23,7 +29,8 @@ export function createStepFinder(session: ScreenSession): RecordedStepFinder {
     if (!step) return null;
     const schema = summarySchema(protocolNamed(step.protocol).detail);
     return {
-      protocol: step.protocol,
+      ...step,
+      tag: (partSchema, part) => tagger.data(partSchema, part, point.seat),
       input: tagger.data(messageDescriptionSchema, step.input, point.seat),
       before: tagger.data(schema, step.before, point.seat),
       after: tagger.data(schema, step.after, point.seat),

@@ -66,8 +66,9 @@ function messagesOf({ seat, event, sent }: SpaceTimePoint, { nameOf }: StepTextC
     return `${name} receives ${message.name} from ${nameOf(from)}`;
   }
   if (!first) return `${name} ${event?.cause.type === 'start' ? 'starts' : 'takes a step'}`;
+  const verb = event?.cause.type === 'edit' ? 'edits and sends' : 'sends';
   const to = sent.filter(({ message }) => message.name === first.message.name).map((one) => one.to);
-  return `${name} sends ${first.message.name} to ${formatShortList(to.map(nameOf))}`;
+  return `${name} ${verb} ${first.message.name} to ${formatShortList([...new Set(to)].map(nameOf))}`;
 }
 
 /** The label of a row of collapsed routine steps: `12 s, 40 routine messages`. */

@@ -1,0 +1,181 @@
+import { describe, expect, test } from 'vitest';
+import { mapPeers } from '#protocols/shared/checking/desk-act.ts';
+import { describeDesk } from '#runtime/tab/describe-desk.ts';
+import {
+  emptyDraft,
+  prepareCommandOf,
+  previewOf,
+  receiversOf,
+  sendCommandsOf,
+  signingText,
+  versionLabelsOf,
+  wordPathOf,
+} from '#ui/panels/desk/message/draft.ts';
+import { reactionsTo } from '#ui/panels/desk/message/reactions.ts';
+import {
+  deskCluster,
+  number,
+  pathOf,
+  signer,
+  word,
+} from '../../../../runtime/desk/desk-cluster.ts';
+import { present } from '../../../../setup/present.ts';
+
+const names = ['Ana', 'Ben', 'Cleo', 'Dan'];
+const machineOf = (id) => parseInt(id, 16);
+const nameOf = (id) => names[machineOf(id)];
+const draftOf = (changes, chosen = {}) => ({ ...emptyDraft, changes, chosen });
+
+/** What the screen has of the row `id` at the desk of `machine`. */
+function open(cluster, machine, { id }) {
+  const { protocol, simulation } = cluster;
+  const voters = simulation.machines.map(({ self }) => self);
+  const editor = { protocol, self: voters[machine], voters };
+  const scene = { waiting: [], waitingOmitted: 0, timers: [], opened: id, mayEdit: true };
+  const desk = () => describeDesk(cluster.state(machine), scene, editor);
+  const row = () => present(desk().rows.find((one) => one.id === id));
+  const opened = present(desk().opened);
+  const act = (command) => cluster.act(machine, mapPeers(command, machineOf));
+  return {
+    row,
+    act,
+    voters,
+    wordPath: wordPathOf(opened, editor),
+    preview: (changes) => previewOf(opened, draftOf(changes), editor),
+    signing: (changes) =>
+      signingText(previewOf(opened, draftOf(changes), editor), protocol, nameOf),
+    send: (draft) => sendCommandsOf(draft, row()).forEach(act),
+    reactions: ({ moderate = (_, data) => data, preparedAfter = null } = {}) =>
+      reactionsTo(row(), desk(), { protocol, nameOf, moderate }, preparedAfter).map(
+        ({ to, verdict, version, text, rule }) =>
+          [to.map(nameOf).sort().join(), verdict, version.text, text, rule ?? ''].join(' | '),
+      ),
+  };
+}
+
+async function heldProposal(name, kind) {
+  const cluster = await deskCluster(name);
+  const { leader } = cluster;
+  cluster.stopAt(leader, 'out', kind);
+  cluster.write(leader, 'soup');
+  return { cluster, ...open(cluster, leader, cluster.state(leader).held[0]) };
+}
+
+describe('an edit at the desk', () => {
+  test('one word and one press send two versions, and each receiver says what it did', async () => {
+    const held = await heldProposal('pbft', 'PRE-PREPARE');
+    const changes = [word('batch.0', ' sushi ')];
+    expect(held.signing(changes)).toBe('Your key signs both. That can convict you.');
+    expect(held.preview(changes).digest).not.toBeNull();
+    expect(versionLabelsOf(draftOf(changes), held.row(), [])).toMatchObject({
+      original: { text: 'soup' },
+      edited: { text: 'sushi' },
+    });
+    held.send(draftOf(changes));
+    expect(held.reactions()).toEqual([
+      'Ben,Cleo | accepted | soup | It sent PREPARE. | ',
+      'Dan | accepted | sushi | It sent PREPARE. | ',
+    ]);
+    held.send(draftOf([word('batch.0', 'rice')]));
+    expect(held.reactions().at(-1)).toMatch(/^Dan \| refused \| rice \| It refuses .* \| P5$/);
+  });
+
+  test.each([
+    ['raft', 'AppendEntries', 'entries.0.request'],
+    ['hotstuff', 'PROPOSAL', 'block.batch.0'],
+    ['tendermint', 'PROPOSAL', 'batch.0'],
+  ])('%s: the word has its place in %s', async (name, kind, path) => {
+    expect((await heldProposal(name, kind)).wordPath).toEqual(pathOf(path));
+  });
+
+  test('the true message to its true receivers is no lie, and to others it is one', async () => {
+    const held = await heldProposal('pbft', 'PRE-PREPARE');
+    const [, ben, cleo, dan] = held.voters;
+    const { id } = held.row();
+    held.send(draftOf([], { original: [ben] }));
+    expect(sendCommandsOf(draftOf([], { original: [ben, cleo] }), held.row())).toEqual([
+      { type: 'deliver', ids: [id], to: [cleo] },
+      { type: 'repeat', ids: [id], to: [ben] },
+    ]);
+    const incoming = { ...held.row(), direction: 'in', peers: [ben], heldFor: [ben] } as const;
+    expect(sendCommandsOf(draftOf([], { original: [dan] }), incoming)).toMatchObject([
+      { type: 'send' },
+    ]);
+    expect(receiversOf(draftOf([word('batch.0', 'x')]), incoming)).toEqual({
+      original: [],
+      edited: [],
+    });
+  });
+
+  test('an edit that cannot be sent says why', async () => {
+    const { preview } = await heldProposal('pbft', 'PRE-PREPARE');
+    const errorOf = (change) => preview([change]).error;
+    expect(errorOf(number('statement.body.n', NaN))).toBe('Type a whole number.');
+    expect(errorOf(number('statement.body.n', 0))).toMatch(/statement.body.n cannot be 0/);
+    expect(errorOf(word('batch.0', 'x'.repeat(41)))).toBe('This word cannot be sent.');
+  });
+
+  test('a prepared edit leaves nobody out, and its reactions stand under the earlier message', async () => {
+    const cluster = await deskCluster('pbft');
+    const old = open(cluster, 0, cluster.last(0, 'PRE-PREPARE'));
+    old.act(prepareCommandOf(draftOf([word('batch.0', 'sushi')]), old.row(), old.voters.slice(1)));
+    cluster.write(0, 'soup');
+    expect(old.reactions()).toEqual([]);
+    expect(old.reactions({ preparedAfter: 0 })).toEqual([
+      'Ben,Cleo | accepted | soup | It sent PREPARE. | ',
+      'Dan | accepted | sushi | It sent PREPARE. | ',
+    ]);
+  });
+});
+
+describe('a reaction', () => {
+  test('to a forged vote is a refusal of its signature', async () => {
+    const cluster = await deskCluster('pbft');
+    const vote = open(cluster, 0, cluster.last(0, 'COMMIT'));
+    const changes = [signer(vote.voters[1]), number('statement.body.n', 2)];
+    expect(vote.signing(changes)).toBe('Your key cannot sign for Ben.');
+    vote.send(draftOf(changes));
+    expect(vote.reactions()).toEqual([
+      'Dan | refused | the edit | A signature is invalid, so its protocol never saw the message. | K9',
+    ]);
+  });
+
+  test('has a reason and a rule, also if the list of events has no sentence for it', async () => {
+    const cluster = await deskCluster('pbft');
+    const proposal = open(cluster, 0, cluster.last(0, 'PRE-PREPARE'));
+    proposal.send(draftOf([number('statement.body.view', 4), number('statement.body.n', 9000)]));
+    expect(proposal.reactions()).toEqual([
+      expect.stringMatching(/^Dan \| refused \| the edit \| It is in another view\..* \| P5$/),
+    ]);
+  });
+
+  test('[R2] to an old term is a refusal, whose note passes moderation', async () => {
+    const cluster = await deskCluster('raft');
+    const { leader } = cluster;
+    const beat = open(cluster, leader, cluster.last(leader, 'Heartbeat'));
+    const changes = [number('term', 0), number('prevLogTerm', 0), number('prevLogIndex', 0)];
+    expect(beat.wordPath).toBeNull();
+    expect(beat.signing(changes)).toBe('Raft signs nothing, so nobody can prove a lie.');
+    beat.send(draftOf(changes));
+    expect(beat.reactions()).toEqual([
+      expect.stringMatching(
+        /refused \| the edit \| .* leads a term that is over\. It sent .* \| R2$/,
+      ),
+    ]);
+    const moderate = (_, note) => ({ ...note, reason: 'no-match' });
+    expect(beat.reactions({ moderate })[0]).toContain('it lacks the entry');
+  });
+
+  test('to an entry that Raft ignores is an answer without a change; a crashed replica gives none', async () => {
+    const cluster = await deskCluster('raft');
+    const { leader, others } = cluster;
+    const append = open(cluster, leader, cluster.last(leader, 'AppendEntries'));
+    const [first, second] = others.map((i) => append.voters[i]);
+    cluster.step({ type: 'crash', machine: others[1] });
+    append.send(draftOf([word('entries.0.request', 'sushi')], { edited: [first, second] }));
+    expect(append.reactions()).toEqual([
+      `${nameOf(first)} | unchanged | sushi | It sent AppendEntriesResponse. | `,
+      `${nameOf(second)} | unknown | sushi |  | `,
+    ]);
+  });
+});

@@ -13,12 +13,18 @@ export async function followSuggestion(room: SimulatedRoom, visitor: Person): Pr
   let lying: Promise<void> | undefined;
   const actions: SuggestionActions = {
     ...screen.facilitatorActions,
+    ...screen.deskActions,
     perform: (action) => screen.session.controls.perform(action),
     performAt: (seat, action) => screen.reach.performAt(seat, action),
     giveDock: (seat) => screen.giveDock(seat),
     openLies(seat) {
       screen.giveDock(seat);
       lying = startLyingAtDock(room, visitor, actions);
+    },
+    openDesk(seat, kinds) {
+      screen.giveDock(seat);
+      screen.deskActions.watchDesk({ opened: null });
+      actions.actAtDesk({ type: 'stopAt', kinds });
     },
     openInvitation: () => undefined,
   };

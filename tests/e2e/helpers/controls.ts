@@ -109,7 +109,7 @@ function visibleLabels(buttons: Element[]): string[] {
   return buttons.filter(isInViewport).map((button) => (button.textContent ?? '').trim());
 }
 
-const usualLabels = ['Crash', 'Cut off', 'Lie…', 'More faults'];
+const usualLabels = ['Crash', 'Cut off', 'Lie…', 'Messages', 'More faults'];
 export const crashedReplicaButtonLabels = ['Restart', ...usualLabels.slice(1)];
 
 /** On both small screens, the buttons with `labels` are in sight without scrolling, and none is disabled. */

@@ -40,28 +40,47 @@ function inDemo(
   });
 }
 
+const nextStepOn = (visitor: Person) =>
+  visitor.view?.suggestion?.text.startsWith('Type another word') ? 'Edit' : labelOn(visitor);
+
+/** One receiver of the held proposal gets sushi, and the others the original. */
+function sendTwoWords(visitor: Person): void {
+  const rows = viewOf(visitor).desk?.desk?.rows;
+  const { id, heldFor } = present(rows?.find(({ state }) => state === 'held'));
+  present(visitor.screen).deskActions.actAtDesk({
+    type: 'send',
+    id,
+    changes: [{ type: 'word', path: ['batch', 0], value: 'sushi' }],
+    original: heldFor.slice(1),
+    edited: heldFor.slice(0, 1),
+  });
+}
+
 /** Follows the suggestions until that of the phone, and returns the buttons without the names in them. */
 async function followAll(room: SimulatedRoom, visitor: Person, readingMs: number) {
   const labels: string[] = [];
   while (labels.length < 20) {
-    const label = await waitFor(room, 2 * screenWaitMsMax, () => labelOn(visitor));
+    const label = await waitFor(room, 2 * screenWaitMsMax, () => nextStepOn(visitor));
     if (label === 'Add a phone') break;
-    labels.push(label.replace(/^(Restart|Write) .*/, '$1'));
-    await followSuggestion(room, visitor);
-    await waitFor(room, screenWaitMsMax, () => labelOn(visitor) !== label);
+    // The room's own writes may bring the primary a proposal before the visitor does.
+    if (!label.startsWith('Write') || !viewOf(visitor).desk)
+      labels.push(label.replace(/^(Restart|Write) .*/, '$1'));
+    if (label === 'Edit') sendTwoWords(visitor);
+    else await followSuggestion(room, visitor);
+    await waitFor(room, screenWaitMsMax, () => nextStepOn(visitor) !== label);
     await room.pass(readingMs);
   }
   return labels;
 }
 
 const faults = ['Write', 'Crash the leader', 'Restart', 'Partition it', 'Heal it'];
-const toPbft = [...faults, 'Make it lie…', 'Try it under PBFT'];
-const toRaft = [...faults, 'Make it lie…', 'Try it under Raft', 'Start again'];
+const byHand = ['Lie by hand', 'Open its messages', 'Edit', 'Go on'];
+const toLie = [...faults, 'Make it lie…'];
 
 describe.each([
-  ['raft', 2, toPbft],
-  ['pbft', 3, toRaft],
-  ['hotstuff', 3, toRaft],
+  ['raft', 2, [...toLie, 'Try it under PBFT', ...byHand]],
+  ['pbft', 3, [...toLie, ...byHand, 'Try it under Raft', 'Make it lie…', 'Start again']],
+  ['hotstuff', 3, [...toLie, 'Try it under Raft', 'Start again']],
 ] as const)('under %s', (protocol, others, path) => {
   const fatesWith = (opened: number) =>
     Array.from({ length: others }, (_, i): TabFate => (i < opened ? 'opens' : 'blocked'));
@@ -104,11 +123,11 @@ test('a crashed follower is restarted first, and does not count as the leader', 
     await expectOnScreens(room, [visitor], labelOn, 'Crash the leader');
   }));
 
-test('a visitor who lies at once goes on to the other protocol, and then to the phone', () =>
+test('a visitor who lies at once goes on to the other protocol, to the desk, and then to the phone', () =>
   inDemo('raft', ['blocked', 'blocked'], async (room, ana) => {
     present(startFirstLie(ana));
     await expectOnScreens(room, [ana], labelOn, 'Try it under PBFT');
-    expect(await followAll(room, ana, 0)).toEqual(['Try it under PBFT']);
+    expect(await followAll(room, ana, 0)).toEqual(['Try it under PBFT', ...byHand]);
   }));
 
 test('a lie without a result is watched for a while, and then stopped', () =>
@@ -189,7 +208,7 @@ test('a change of the cluster that waits for a quorum leads to the repair', () =
 test('a conviction beside harm does not count as a lie that has failed', () =>
   inDemo('pbft', ['blocked', 'blocked', 'blocked'], async (room, ana) => {
     present(startFirstLie(ana));
-    await expectOnScreens(room, [ana], labelOn, 'Try it under Raft');
+    await expectOnScreens(room, [ana], labelOn, 'Lie by hand');
     const view = viewOf(ana);
     // These liars are more than PBFT tolerates, so a replica that has stopped voting shows harm.
     const harmed = view.seats.map((seat) => ({

@@ -29,7 +29,8 @@
     readonly isDeskOpen: boolean;
     readonly onDesk: (() => void) | undefined;
   }
-  const { view, seat, replica, controls, isClosed, owner, onBack, isDeskOpen, onDesk }: Props = $props();
+  const { view, seat, replica, controls, isClosed, owner, onBack, isDeskOpen, onDesk }: Props =
+    $props();
   const openLieEditor = getLieEditorOpener();
 
   const deskButton: ReplicaButtonView = {

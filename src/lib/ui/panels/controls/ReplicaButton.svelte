@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { ReplicaButtonView } from './replica-buttons.ts';
 
-  /** A fault button of a replica. All buttons in a row have the same width, regardless of their labels. */
+  /** A fault button of a replica. Its width does not change with its label. */
   interface Props {
     readonly button: ReplicaButtonView;
     /** Whether the popover or picker that this button opens is open. */
@@ -43,11 +43,21 @@
     white-space: nowrap;
   }
 
+  [data-control='More'] {
+    flex-grow: 1.15;
+  }
+
+  @media (--very-narrow) {
+    button {
+      font-size: 11px;
+    }
+  }
+
   @media (--wide) {
     button {
       flex-direction: row;
-      gap: 6px;
-      font-size: clamp(var(--t-s), 1.1vw, var(--t-m));
+      gap: var(--s1);
+      font-size: clamp(var(--t-xs), 1.05vw, var(--t-m));
       letter-spacing: 0;
     }
   }

@@ -54,8 +54,7 @@
   const emptyText = $derived.by(() => {
     if (view.mayStep && view.time === 'frozen') {
       if (waiting.length + held.length > 0) return '';
-      const look = instances ? 'Look' : 'Write a word, or look';
-      return `No message waits. ${look} at the ring: a number at a replica counts its waiting messages.`;
+      return 'No message waits here. A number at a replica counts its waiting messages.';
     }
     if (waiting.length + held.length + earlier.length > 0) return '';
     const act = instances ? 'Choose your input' : 'Write a word';
@@ -65,8 +64,8 @@
   });
 
   const actsOnAll = [
-    { type: 'deliver', label: 'Deliver all' },
-    { type: 'drop', label: 'Drop all' },
+    { type: 'deliver', label: 'Deliver' },
+    { type: 'drop', label: 'Drop' },
   ] as const;
 </script>
 
@@ -93,9 +92,9 @@
       <div class="all row tight">
         {#each actsOnAll as { type, label } (type)}
           {@const ids = some.filter(({ acts }) => acts.includes(type)).map(({ id }) => id)}
-          {#if ids.length > 0}
+          {#if ids.length > 1}
             <button class="compact" type="button" onclick={() => onAct({ type, ids })}>
-              <Text value={label} />
+              <Text value="{label} these {ids.length}" />
             </button>
           {/if}
         {/each}

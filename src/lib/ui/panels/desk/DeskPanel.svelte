@@ -19,7 +19,7 @@
     readonly view: DeskPanelView;
     readonly actions: DeskPanelActions;
     readonly onClose: () => void;
-    /** The driver's extra controls, in the head. */
+    /** The driver's extra controls, on a line below the head. */
     readonly tools?: Snippet | undefined;
     /** With these, a person who takes steps by hand sees the replica's log and vote. */
     readonly seats?: readonly SeatView[] | undefined;
@@ -91,7 +91,6 @@
 >
   <header class="row tight">
     <h2 class="ellipsis"><Text value={title} /></h2>
-    {#if tools}<div class="tools row tight">{@render tools()}</div>{/if}
     {#if desk}
       {#key self}
         <StopAt {desk} onChange={(kinds) => actions.actAtDesk({ type: 'stopAt', kinds })} />
@@ -101,7 +100,12 @@
       <Icon name="close" />
     </button>
   </header>
-  <div class="time row spread small" class:wash-ok={view.time === 'stopped'}>
+  {#if tools}<div class="tools">{@render tools()}</div>{/if}
+  <div
+    class="time row spread small"
+    class:wash-ok={view.time === 'stopped'}
+    class:frozen={view.time === 'frozen'}
+  >
     <p role="status">
       <Text
         value={desk?.preparedFor ? `An edit waits for the next ${desk.preparedFor}.` : timeText}
@@ -151,7 +155,7 @@
     {:else}
       <div class="message hint small soft stack">
         <p>Press a message to read it, and to send a changed copy.</p>
-        <p>To change a message before it leaves, choose its kind under <b>Stop at</b>.</p>
+        <p>To change a message before it leaves, choose its kind under <b>Stop&nbsp;at</b>.</p>
       </div>
     {/if}
   </div>
@@ -268,6 +272,11 @@
       --touch: 36px;
 
       padding-block: 2px;
+    }
+
+    .frozen:not(:has(button)),
+    [data-open-message] .tools {
+      display: none;
     }
 
     .time {

@@ -156,6 +156,8 @@
   }
 
   .acts {
+    --touch: 36px;
+
     padding: 2px var(--s2) var(--s1);
   }
 

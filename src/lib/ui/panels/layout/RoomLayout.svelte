@@ -6,6 +6,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import { media } from '#ui/base/kit/styles/media.ts';
+  import { setConvictions } from '#ui/cluster/lies/convictions-context.ts';
   import ProtocolScope from '#ui/cluster/protocols/ProtocolScope.svelte';
   import LookBackButton from '#ui/cluster/time/LookBackButton.svelte';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
@@ -37,9 +38,11 @@
     /** The replica that has the dock, if that is not the person's own. */
     readonly docked?: ReplicaId | undefined;
   }
-  const { picture, inspector, timeBar, bar, details, dock, desk, docked, ...stage }: Props = $props();
+  const { picture, inspector, timeBar, bar, details, dock, desk, docked, ...stage }: Props =
+    $props();
   const upright = new MediaQuery(media['phone-upright']);
   const timeTravel = getTimeTravel();
+  setConvictions(() => picture.convictions);
   const convicted = $derived(picture.seats.filter(({ liar }) => liar === 'convicted').length);
   let panel = $state<Inspector>();
   let detailsButton = $state<HTMLElement>();
@@ -209,7 +212,7 @@
 
   @media (--phone-upright) {
     .with-desk:not(.inspecting) {
-      grid-template-rows: 27dvh minmax(0, 1fr);
+      grid-template-rows: auto minmax(0, 1fr);
     }
 
     .desk {
@@ -221,6 +224,11 @@
   /* An open message needs the height of the dock. The list has the dock below it, so that one can write. */
   @media (--phone) {
     main:not(.inspecting):has(:global([data-open-message])) :is(.dock, .foot) {
+      display: none;
+    }
+
+    /* The desk's title names the replica too. */
+    .with-desk .dock :global(.mine .head:not(:has(button, [role='status'] *))) {
       display: none;
     }
   }

@@ -180,6 +180,12 @@
     }
   }
 
+  @media (--phone-upright) {
+    .small-stage {
+      grid-template-rows: fit-content(24dvh) max(100px, 70dvh - 350px) auto;
+    }
+  }
+
   /* A phone in landscape mode has little height, so give the ring all of it and put the rest on its left. */
   @media (--phone-sideways) {
     .stage {

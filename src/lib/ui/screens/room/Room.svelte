@@ -106,12 +106,9 @@
   const isDeskOpen = $derived(wantsDesk && (docked !== null || view.replica !== null));
   $effect(() => {
     if (!isDeskOpen) return;
-    const { watchDesk, actAtDesk } = untrack(() => actions);
+    const { watchDesk } = untrack(() => actions);
     untrack(() => watchDesk({ opened: null }));
-    return () => {
-      actAtDesk({ type: 'clear' });
-      watchDesk(null);
-    };
+    return () => watchDesk(null);
   });
 
   function closeDesk() {

@@ -98,6 +98,7 @@ const mayCount = 'It may be committed, or not.';
 /** Explains why a command is still pending; empty if this screen knows no reason. */
 function whyWaiting({ header, seats }: WriteView): string {
   if (seats.some(({ condition }) => condition === 'frozen')) return 'the room is frozen.';
+  if (seats.some(({ held }) => held)) return 'a message is held.';
   const { quorum, terms } = protocolNamed(header.protocol);
   const own = seats.find(({ mine }) => mine);
   const side = (own && partitionSideWith(own.id, seats)) ?? seats;

@@ -1,8 +1,10 @@
 /**
- * The next thing to try in a demo: write; crash the leader; partition; lie; the same lie under the other protocol; add a
- * phone. It follows from what has happened, whichever button did that. Each fault is repaired before the next one.
+ * The next thing to try in a demo: write; crash the leader; partition; lie; the same lie under the other protocol; after
+ * PBFT's conviction, a lie by hand; add a phone. It follows from what has happened, whichever button did that. Each fault
+ * is repaired before the next one.
  */
 import { protocolNamed } from '#protocols/registry.ts';
+import type { DirectedKind } from '#protocols/shared/checking/desk-act.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { hasReplicaSettings, type FaultAction } from '#runtime/controls/actions.ts';
 import { offeredWords, putLunch } from '#runtime/controls/sample-commands.ts';
@@ -22,22 +24,39 @@ export const demoExperiments = [
   'partition',
   'fork',
   'conviction',
+  'desk',
   'phone',
 ] as const;
 export type Experiment = (typeof demoExperiments)[number];
 
 export type DemoView = Pick<
   RoomView,
-  'header' | 'seats' | 'commands' | 'convictions' | 'slowWrite' | 'guests' | 'forensics' | 'docked'
+  | 'header'
+  | 'seats'
+  | 'commands'
+  | 'convictions'
+  | 'slowWrite'
+  | 'guests'
+  | 'forensics'
+  | 'docked'
+  | 'desk'
 >;
 
 /** What the button of a suggestion can do. */
 export interface SuggestionActions extends Pick<
   RoomActions,
-  'perform' | 'performAt' | 'giveDock' | 'partition' | 'repeatLieUnder' | 'changeCluster'
+  | 'perform'
+  | 'performAt'
+  | 'giveDock'
+  | 'partition'
+  | 'repeatLieUnder'
+  | 'changeCluster'
+  | 'actAtDesk'
 > {
   /** Gives the dock to `seat`, and opens its sheet of lies. */
   openLies(seat: ReplicaId): void;
+  /** Gives the dock to `seat`, opens its desk, and sets *Stop at*. */
+  openDesk(seat: ReplicaId, stopAt: readonly DirectedKind[]): void;
   openInvitation(): void;
 }
 
@@ -66,6 +85,7 @@ export function experimentsIn(view: DemoView): readonly Experiment[] {
     partition: header.partition !== null,
     fork: lieResultIn(view) === 'fork',
     conviction: lieResultIn(view) === 'conviction',
+    desk: stopsAtProposal(view),
     phone: view.guests.some(({ state }) => state === 'seated'),
   };
   return demoExperiments.filter((experiment) => isShown[experiment]);
@@ -73,6 +93,7 @@ export function experimentsIn(view: DemoView): readonly Experiment[] {
 
 /** `null` if nothing is left to try. */
 export function suggestionOf(view: DemoView, progress: DemoProgress): Suggestion | null {
+  if (stopsAtProposal(view)) return atDesk(view);
   const isUntried = (experiment: Experiment): boolean => !progress.tried.includes(experiment);
   const hasSeenBoth = !isUntried('fork') && !isUntried('conviction');
   const isLieUntried = view.header.lies && !hasSeenBoth;
@@ -85,13 +106,15 @@ export function suggestionOf(view: DemoView, progress: DemoProgress): Suggestion
         isUntried('partition') && partition(view),
         isLieUntried && lie(view),
       ];
-  const untried = [...first, isUntried('phone') && addPhone(view)].find((one) => one);
+  const { protocol, lies } = view.header;
+  const isDeskNext = protocol === 'pbft' && lies && !isUntried('conviction') && isUntried('desk');
+  const byHand = isDeskNext && lieByHand(view);
+  const untried = [byHand, ...first, isUntried('phone') && addPhone(view)].find((one) => one);
   if (!untried) return null;
   // The cluster must commit to pass on its store, so a fault can hold the change back.
   if (view.header.nextEpoch) return endFault(view) ?? { text: 'The cluster changes.' };
-  return (
-    (isLieUntried ? afterLie(view, progress) : null) ?? repair(view) ?? watching(view) ?? untried
-  );
+  const lieResult = isLieUntried && !byHand ? afterLie(view, progress) : null;
+  return lieResult ?? repair(view) ?? watching(view) ?? untried;
 }
 
 function lieResultIn(view: DemoView): 'fork' | 'conviction' | null {
@@ -184,6 +207,42 @@ function lie(view: DemoView): Suggestion | null {
   };
 }
 
+const proposal: DirectedKind = { direction: 'out', kind: 'PRE-PREPARE' };
+
+const stopsAtProposal = ({ desk }: DemoView): boolean =>
+  desk?.desk?.stopAt.some(({ direction, kind }) => direction === 'out' && kind === proposal.kind) ??
+  false;
+
+/** PBFT tolerates one liar among four, so the lie by hand needs a cluster without one. */
+function lieByHand(view: DemoView): Suggestion | null {
+  if (view.convictions.length > 0 || view.seats.some(({ hasLied }) => hasLied)) {
+    return {
+      text: 'The lie failed here. Can you do better, message by message?',
+      button: { label: 'Lie by hand', press: (on) => on.changeCluster({ state: 'empty' }) },
+    };
+  }
+  const primary = leaderInReach(view);
+  if (!primary) return leadersIn(view).length > 0 ? null : { text: 'A new cluster starts.' };
+  return {
+    text: `${primary.name} is the primary. Stop its next proposal before it leaves.`,
+    button: { label: 'Open its messages', press: (on) => on.openDesk(primary.id, [proposal]) },
+  };
+}
+
+/** The next press while the desk stops at proposals. */
+function atDesk(view: DemoView): Suggestion {
+  const rows = view.desk?.desk?.rows ?? [];
+  if (rows.some(({ state }) => state === 'edited')) {
+    return {
+      text: 'Read what each replica did with it. Then let go.',
+      button: { label: 'Go on', press: (on) => on.actAtDesk({ type: 'clear' }) },
+    };
+  }
+  return rows.some(({ state }) => state === 'held')
+    ? { text: 'Type another word, give it to one replica, and send both.' }
+    : { text: 'The primary needs something to propose.', button: writeButton(view) };
+}
+
 function addPhone(view: DemoView): Suggestion {
   return {
     text:
@@ -197,7 +256,7 @@ function addPhone(view: DemoView): Suggestion {
 // Between the experiments
 
 /** Waits for the result of a lie, and then leads to the other result. */
-function afterLie(view: DemoView, { awaitsLie }: DemoProgress): Suggestion | null {
+function afterLie(view: DemoView, { awaitsLie, tried }: DemoProgress): Suggestion | null {
   const result = lieResultIn(view);
   if (result === null) {
     const liars = liarsInReach(view);
@@ -210,7 +269,12 @@ function afterLie(view: DemoView, { awaitsLie }: DemoProgress): Suggestion | nul
       ? (['One liar broke Raft. Can it break PBFT too?', 'pbft'] as const)
       : (['The lie failed here. Does it fail under Raft too?', 'raft'] as const);
   const label = `Try it under ${protocolNamed(protocol).title}`;
-  return { text, button: { label, press: (on) => on.repeatLieUnder(protocol) }, repeatsLie: true };
+  // Nobody can repeat a lie by hand, so the visitor then tells a new one.
+  const press = (on: SuggestionActions): unknown =>
+    tried.includes('desk')
+      ? on.changeCluster({ protocol, state: 'empty' })
+      : on.repeatLieUnder(protocol);
+  return { text, button: { label, press }, repeatsLie: true };
 }
 
 /** Gives up on a lie only once it has been told. */

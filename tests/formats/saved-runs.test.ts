@@ -149,6 +149,18 @@ test.each(fixturePaths.filter((path) => /^record-.*\.run\.gz$/.test(path)))(
   },
 );
 
+test('a run with acts of the message desk lists them, and its edit replays', async () => {
+  const { run, replayed } = await open('record-5-desk/pbft.run.gz');
+  expect(storyOf(run).events).toEqual(
+    expect.arrayContaining([
+      'Ana has stopped the clocks',
+      'Ana sends an edited PRE-PREPARE to Ben, Cleo and Dan',
+    ]),
+  );
+  const liars = replayed.incarnations.filter(({ hasLied }) => hasLied);
+  expect(liars.map(({ head }) => head.name)).toEqual(['Ana']);
+});
+
 test('a message is drawn as lost if its receiver’s recording goes on without it', async () => {
   const { moments } = (await open('0.6.0/workshop.html')).run;
   const { seats } = present(moments.at(-1)).picture;

@@ -187,7 +187,9 @@ export async function checkHeadlines(
   await expectSoon(room, 'headline', () => falseClaimIn(room, oracle));
   // The claims hold while time runs. A lesson's faults may be secret.
   const isFrozen = room.people.some(({ view }) => view?.header.frozen);
-  return isFrozen || oracle.hadLesson ? { committed: [], waiting: [] } : checkWrites(room, oracle);
+  return isFrozen || hasUsedDesk(room) || oracle.hadLesson
+    ? { committed: [], waiting: [] }
+    : checkWrites(room, oracle);
 }
 
 async function checkWrites(room: SimulatedRoom, oracle: FuzzOracle): Promise<CheckedWrites> {
@@ -237,3 +239,9 @@ async function checkWrites(room: SimulatedRoom, oracle: FuzzOracle): Promise<Che
     waiting: [...cannot.keys()].map(nameOf).sort(),
   };
 }
+
+/** Whether a desk holds messages, or will hold the next ones. No screen can foresee what its person does with them. */
+export const hasUsedDesk = ({ people }: SimulatedRoom): boolean =>
+  people
+    .flatMap(({ sessions }) => sessions)
+    .some(({ desk, run }) => Boolean(run?.counts.held || desk.view?.stopAt.length));

@@ -82,6 +82,10 @@ const themes: readonly Theme[] = [
   { acts: ['print', 'crash', 'reload'], opening: ['printer'] },
   { acts: ['step by hand', 'step by hand', 'write'], opening: ['play by hand'] },
   {
+    acts: ['stop at a message', 'handle a message', 'edit a message', 'edit a message', 'write'],
+    opening: ['rule the clocks', 'write'],
+  },
+  {
     acts: ['add a bot', "give a bot's seat", 'show another screen', 'latecomer', 'reload'],
     opening: ['add a bot', 'new epoch', 'latecomer'],
   },
@@ -226,6 +230,7 @@ const lyingActs: readonly FuzzActionName[] = [
   'lie at the dock',
   'lie in a group',
   'lying disk',
+  'edit a message',
 ];
 /** With these, people meet the script. */
 const actsBesideScript: readonly FuzzActionName[] = [

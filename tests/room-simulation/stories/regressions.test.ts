@@ -10,6 +10,7 @@ import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { roomsPageHash } from '../world/tab.ts';
 import { requestEpoch, performAction, sendCommand, writeKey } from './helpers/actions.ts';
+import { actAtDesk, deskOn, openDesk } from './helpers/desk.ts';
 import { expectCommittingGroups, groupWaitMsMax, splitIntoGroups } from './helpers/groups.ts';
 import { SilentSocket } from './helpers/guests.ts';
 import { storeKeysOn, memberNamesOn, sessionOf } from './helpers/screen.ts';
@@ -388,13 +389,13 @@ test("steps by hand show the messages of a student's file, whatever it calls a c
     async (room, [ana, ben]) => {
       await writeKey(room, ana, 'first', 15_000);
       void room.facilitatorActions.playByHand();
-      await room.pass(1_000);
+      await openDesk(room, ...room.people);
       sendCommand(ben, 'put second = x');
       for (let round = 0; round < 4; round++) {
         await room.pass(1_000);
         for (const person of room.people) {
-          for (const { deliver } of person.view?.pendingSteps?.messages ?? [])
-            sessionOf(person).run?.step(present(deliver));
+          const ids = deskOn(person)?.rows.map(({ id }) => id) ?? [];
+          actAtDesk(person, { type: 'deliver', ids });
         }
       }
       await expectRecovery(room);

@@ -72,7 +72,7 @@ export function tabLessonReplica(joined: JoinedRoom, hooks: LessonReplicaHooks):
         sent: batch.sent,
         store,
         condition: isOld ? 'starting' : machine.condition,
-        hasSettings: hasReplicaSettings(controls.settings),
+        hasSettings: hasReplicaSettings(controls.settings) || run.counts.held > 0,
         settings: controls.settings,
         unstored: run.lostWrites.unstored,
         lies: forensics.lying,

@@ -136,10 +136,11 @@ export class DeskReach {
       this.#watchers.set(watcher, { isShown, wasShown, opened: isShown ? shown.opened : null });
     } else this.#watchers.delete(watcher);
     const watchers = [...this.#watchers.values()];
-    if (!shown && before?.wasShown && !watchers.some((one) => one.isShown))
+    const isHidden = !watchers.some((one) => one.isShown);
+    if (!shown && before?.wasShown && isHidden)
       controls.perform({ type: 'desk', command: { type: 'clear' } });
     const opened = watchers.findLast((one) => one.opened !== null)?.opened ?? null;
-    const watch = watchers.length > 0 ? { opened } : null;
+    const watch = watchers.length > 0 ? { opened, ...(isHidden && { isHidden }) } : null;
     if (!isSame(watch, this.#applied)) desk.watch(watch);
     this.#applied = watch;
     if (isShown && (!before?.isShown || !this.#inTab(watcher))) this.publish();

@@ -3,7 +3,6 @@ import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import type { ReplicaControl } from '#ui/panels/controls/replica-buttons.ts';
-import { takeManualStep } from '#ui/panels/controls/by-hand/room-steps.ts';
 import { loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
 import { isLeading } from '#runtime/cluster/seat-view.ts';
 import type { Person } from '../../person.ts';
@@ -39,7 +38,7 @@ function press(
 }
 
 /** Most people stay within what the protocol tolerates. */
-function mayLie({ oracle, screen, random }: ScreenFuzzContext): boolean {
+export function mayLie({ oracle, screen, random }: ScreenFuzzContext): boolean {
   if (!oracle.toleratesLie(screen.session) && !random.chance(150)) return false;
   oracle.noteLiar(screen.session);
   return true;
@@ -165,11 +164,6 @@ export const controlFuzzActions = {
       );
     },
   },
-  'step by hand': screenFuzzAction(3, ({ screen, view: { pendingSteps }, random }) => {
-    const delivers = pendingSteps?.messages.map(({ deliver }) => deliver) ?? [];
-    const steps = [...delivers, ...(pendingSteps?.timers.map(({ expire }) => expire) ?? [])];
-    return withRandomItem(random, steps, (step) => step && takeManualStep(screen.session, step));
-  }),
   'check the history': screenFuzzAction(1, ({ screen }) => screen.startLinearizabilityCheck(false)),
   'change the wish for a seat': screenFuzzAction(1, ({ screen: { session } }) =>
     session.setWantsSeat(!session.wantsSeat),

@@ -1,12 +1,13 @@
 /** Every act of the fuzzer, by name. */
 import { checkFaces } from '../face-check.ts';
 import { checkForecasts } from '../forecast-check.ts';
-import { checkHeadlines } from '../headline-check.ts';
+import { checkHeadlines, hasUsedDesk } from '../headline-check.ts';
 import type { FuzzAction } from './fuzz-action.ts';
 import { activityFuzzActions } from './activities.ts';
 import { controlFuzzActions } from './controls.ts';
 import { demoFuzzActions } from './demo.ts';
 import { demoGuestFuzzActions } from './demo-guests.ts';
+import { deskFuzzActions } from './desk.ts';
 import { deviceFuzzActions } from './devices.ts';
 import { dockFuzzActions } from './dock.ts';
 import { experimentFuzzActions } from './experiments.ts';
@@ -17,6 +18,7 @@ import { scriptFuzzActions } from './script.ts';
 
 const drawn = {
   ...controlFuzzActions,
+  ...deskFuzzActions,
   ...facilitatorFuzzActions,
   ...activityFuzzActions,
   ...groupFuzzActions,
@@ -29,7 +31,7 @@ const drawn = {
       await checkHeadlines(room, oracle);
       await checkFaces(room);
       // A lesson's faults may be secret, and a liar's harm may not show.
-      if (!oracle.isHarmed) await checkForecasts(room, oracle);
+      if (!oracle.isHarmed && !hasUsedDesk(room)) await checkForecasts(room, oracle);
     },
   } satisfies FuzzAction,
   ...scriptFuzzActions,

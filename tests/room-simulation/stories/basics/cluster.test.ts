@@ -14,6 +14,7 @@ import {
   sendCommand,
   writeKey,
 } from '../helpers/actions.ts';
+import { closeDesk, deskOn, openDesk } from '../helpers/desk.ts';
 import {
   deviceFaultsOn,
   eventsOn,
@@ -160,12 +161,14 @@ test('closing the tab of the leader for good leaves a working room', () =>
     await expectOnScreens(room, rest, storeKeysOn, ['enough']);
   }));
 
-/** The longest timer in the replica's worker, in true ms. A worker tells its timers only while it is frozen. */
+/** The longest timer in the replica's worker, in true ms. A worker tells its timers only while its clock stands still. */
 async function longestTimerMs(room: SimulatedRoom, person: Person): Promise<number> {
   const run = present(sessionOf(person).run);
-  run.setFrozen(true);
-  const longest = await waitFor(room, 1_000, () => run.waiting?.timers.at(-1)?.ticks);
-  run.setFrozen(false);
+  await openDesk(room, person);
+  run.setTime('stopped');
+  const longest = await waitFor(room, 1_000, () => deskOn(person)?.timers.at(-1)?.leftTicks);
+  run.setTime('running');
+  closeDesk(person);
   return longest;
 }
 

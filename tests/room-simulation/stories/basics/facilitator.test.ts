@@ -1,7 +1,7 @@
 /** What the facilitator controls: epochs, time and healing. */
 import { describe, expect, test } from 'vitest';
+import { timers } from '#protocols/raft/state.ts';
 import { timingOf } from '#protocols/shared/contract/timing.ts';
-import { takeManualStep } from '#ui/panels/controls/by-hand/room-steps.ts';
 import { describeClusterChange } from '#ui/cluster/status/status-text.ts';
 import { present } from '../../../setup/present.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
@@ -14,6 +14,7 @@ import {
   sendCommand,
   writeKey,
 } from '../helpers/actions.ts';
+import { actAtDesk, deskOn, openDesk, rowOn, waitForRow } from '../helpers/desk.ts';
 import {
   epochOn,
   expectSameLogs,
@@ -112,20 +113,17 @@ describe('time', () => {
     return [leader, present(first), present(second)] as const;
   }
 
-  const waitingOn = (person: Person, title: string) =>
-    person.view?.pendingSteps?.messages.find((message) => message.title.startsWith(title));
-
-  /** Delivers the oldest message whose title begins so, and waits until the screen no longer offers it. */
-  async function deliver(room: SimulatedRoom, person: Person, title: string): Promise<void> {
-    const message = await waitFor(room, 3_000, () => waitingOn(person, title));
-    takeManualStep(sessionOf(person), present(message.deliver));
-    await waitFor(room, 3_000, () => waitingOn(person, title)?.id !== message.id);
+  /** Delivers the oldest waiting message of this kind, and waits until the desk no longer offers it. */
+  async function deliver(room: SimulatedRoom, person: Person, kind: string, from: Person) {
+    const wanted = { kind, state: 'waiting', peer: sessionOf(from).id } as const;
+    const { id } = await waitForRow(room, person, wanted);
+    actAtDesk(person, { type: 'deliver', ids: [id] });
+    await waitFor(room, 3_000, () => rowOn(person, wanted)?.id !== id);
   }
 
-  async function expire(room: SimulatedRoom, person: Person, does: string): Promise<void> {
-    const offered = () =>
-      person.view?.pendingSteps?.timers.find((timer) => timer.actionText === does);
-    takeManualStep(sessionOf(person), (await waitFor(room, 3_000, offered)).expire);
+  async function expire(room: SimulatedRoom, person: Person, timer: string): Promise<void> {
+    await waitFor(room, 3_000, () => deskOn(person)?.timers.some(({ name }) => name === timer));
+    actAtDesk(person, { type: 'expire', timer });
   }
 
   test('freezing stops every clock, and a replica that is cut off meanwhile thaws with the room on all screens', () =>
@@ -156,29 +154,33 @@ describe('time', () => {
     inRoom(async (room) => {
       const [old, next, voter] = await freeze(room);
       void room.facilitatorActions.playByHand();
-      await expire(room, next, 'Stand for election');
-      await expire(room, voter, 'Allow an election');
-      await deliver(room, voter, `${next.name} asks if you would vote`);
-      await deliver(room, next, `${voter.name} would vote for you`);
-      await deliver(room, voter, `${next.name} asks for your vote`);
-      await deliver(room, next, `${voter.name} votes for you`);
+      await openDesk(room, ...room.people);
+      await expectOnScreens(room, room.people, ({ view }) => view?.desk?.mayStep, true);
+      await expire(room, next, timers.election);
+      await expire(room, voter, timers.leaderHeard);
+      await deliver(room, voter, 'PreVote', next);
+      await deliver(room, next, 'PreVoteResponse', voter);
+      await deliver(room, voter, 'RequestVote', next);
+      await deliver(room, next, 'RequestVoteResponse', voter);
       // The old leader has let nothing in, and everybody sees that.
       const leadersOn = (viewer: Person) => [old, next].map((one) => nodeStatusOn(viewer, one));
       await expectOnScreens(room, room.people, leadersOn, ['leader', 'leader']);
       expect(present(seatOn(voter, old)).waiting).toBeGreaterThan(0);
 
       sendCommand(next, 'put hand = x');
-      await deliver(room, next, `A command of ${next.name}`);
+      await deliver(room, next, 'requests', next);
       // The client's timer stands still, too.
-      const offers = () => room.people.filter((person) => waitingOn(person, 'A command')).length;
+      const offers = () =>
+        room.people.filter((person) => rowOn(person, { kind: 'requests' })).length;
       await room.pass(2 * timingOf('wifi').clientRetryTicks);
       expect([offers(), commandLineOn(next, 'put hand = x')?.state]).toEqual([0, 'waiting']);
-      await expire(room, next, 'Send commands again');
+      expect(viewOf(next).desk?.isUnanswered).toBe(true);
+      actAtDesk(next, { type: 'retry' });
       await waitFor(room, 3_000, offers);
       // First the no-op of the new term, then the command.
       for (let round = 0; round < 2; round++) {
-        await deliver(room, old, `${next.name} sends entries`);
-        await deliver(room, next, `${old.name} accepts your entries`);
+        await deliver(room, old, 'AppendEntries', next);
+        await deliver(room, next, 'AppendEntriesResponse', old);
       }
       await expectLine(room, next, 'put hand = x', 'done');
       expect(storeKeysOn(voter)).toEqual([]);

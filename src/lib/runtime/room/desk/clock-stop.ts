@@ -61,14 +61,9 @@ export class ClockStop {
    */
   setHolding(isHolding: boolean): void {
     const { id, run, roomConfig, isSecret } = this.#session;
-    if (isHolding && run && this.isAllowed && !isSecret) {
-      const { cluster } = run.setting;
-      this.onClaim(id, { cluster, starts: roomConfig?.clockStarts ?? 0, agoMs: 0 });
-    } else if (this.#claims.has(id)) {
-      this.#claims.delete(id);
-      this.update();
-    } else return;
-    this.#announce();
+    const cluster = run?.setting.cluster ?? '';
+    const agoMs = isHolding && !isSecret ? 0 : null;
+    this.onClaim(id, { cluster, starts: roomConfig?.clockStarts ?? 0, agoMs });
   }
 
   /** A stop is as old as the oldest claim in it, so neither a repetition nor a second holder extends it. */
@@ -102,9 +97,12 @@ export class ClockStop {
   /** Call it when the room config, the epoch or its seats have changed. */
   update(): void {
     const seats = this.#claims.size > 0 ? this.#session.run?.membership.inRosterOrder : [];
-    const holders = seats?.filter((id) => this.#counts(id)) ?? [];
+    const holders = seats?.filter((seat) => this.#counts(seat)) ?? [];
     if (isSame(holders, this.holders)) return;
+    const { id } = this.#session;
+    const isOwnChange = holders.includes(id) !== this.holders.includes(id);
     this.holders = holders;
+    if (isOwnChange) this.#announce();
     this.#options.changed();
   }
 

@@ -25,7 +25,7 @@ const everyMs = { deeds: 250, machine: 100, stepped: 1_000 } as const;
 const noteBytesMax = (roomMessageRules.receipt.kB - 1) * 1_000;
 
 export class RoomDesk {
-  /** `null` while no screen watches the desk, or the replica does not run. */
+  /** `null` while no screen shows the desk, or the replica does not run. */
   view: DeskView | null = null;
   readonly #session: RoomSession;
   readonly #emit: (event: SessionEvent) => void;
@@ -66,7 +66,7 @@ export class RoomDesk {
   /** Makes the replica list its messages, also in later epochs. `null` ends that, and leaves what is held. */
   watch(watch: DeskWatch | null): void {
     this.#watch = watch;
-    if (!watch) this.view = null;
+    if (!watch || watch.isHidden) this.view = null;
     this.#session.run?.watchDesk(watch);
   }
 
@@ -90,7 +90,7 @@ export class RoomDesk {
   ): void {
     switch (event.type) {
       case 'desk':
-        this.view = this.#watch && event.view;
+        this.view = this.#watch && !this.#watch.isHidden ? event.view : null;
         return this.#emit({ type: 'desk' });
       case 'deed':
         return this.#onDeed(event.deed);

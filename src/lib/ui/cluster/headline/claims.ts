@@ -115,7 +115,7 @@ function committersOf(
   const isRotating = leadershipOf(protocol) === 'rotating';
   const hasBadLeader =
     !isRotating && here.some((seat) => seat.summary?.role === 'leader' && !isSound(seat));
-  const hasBadLink = faultyLinks.some(({ a }) => side.some(({ id }) => id === a));
+  const hasBadLink = side.some(({ id, held }) => held || faultyLinks.some(({ a }) => a === id));
   const sound = here.filter((seat) => isVotingSeat(seat) && isSound(seat));
   const areEnough = sound.length >= header.quorum && hasLeadersInARow(picture, sound);
   return areEnough && !hasBadLeader && !hasBadLink ? sound : [];

@@ -342,12 +342,20 @@ export function departureSentence(situation: Situation, line: HeadlineLine): str
   return sentences(...absenceSentences(situation, unnamed).slice(0, 2));
 }
 
+/** Names the replicas whose desks hold messages. Empty if there is none. */
+function heldSentence(situation: Situation): string {
+  const holders = situation.up.filter(({ held }) => held);
+  const count = holders.reduce((sum, { held = 0 }) => sum + held, 0);
+  const messages = count === 1 ? 'a message' : `${count} messages`;
+  return count === 0 ? '' : `${clause(situation, holders, ['holds', 'hold'])} ${messages} back.`;
+}
+
 /** Describes the faulty links: `2 links are cut.` Empty if there is none. */
 function linksSentence(situation: Situation): string {
   const { faultyLinks } = situation;
   const cut = faultyLinks.filter(({ cutAtoB, cutBtoA }) => cutAtoB || cutBtoA);
   const [link, ...more] = cut.length > 0 ? cut : faultyLinks;
-  if (!link) return '';
+  if (!link) return heldSentence(situation);
   const ends = namesOf(situation, seatsWithIds(situation, [link.a, link.b]));
   const links = more.length > 0 ? `${more.length + 1} links are` : `The link between ${ends} is`;
   const isOneWay = more.length === 0 && link.cutAtoB !== link.cutBtoA;

@@ -39,6 +39,7 @@ function tab({ isInExperiment = false } = {}) {
     mesh,
     run,
     roomConfig: { lies: true },
+    desk: { perform: () => undefined },
     forensics: { behave: vi.fn() },
   };
   /** The number of faulty links at each declaration. */

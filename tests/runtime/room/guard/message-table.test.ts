@@ -95,5 +95,7 @@ test('[T3] every list, text and number of every row has a bound', () => {
     'fork.sides[].votes: unknown',
     'fork.grounds: unknown',
     'fork.contents[]: unknown',
+    // The desk checks these with the protocol's schema.
+    'receipt.receipt.notes[]: unknown',
   ]);
 });

@@ -5,12 +5,11 @@ import { playFastest } from '../helpers/controls.ts';
 import { readSharedLink } from '../helpers/navigation.ts';
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
-import { buttonNamed, press } from '../helpers/room.ts';
-import { ringNodes } from '../helpers/screen.ts';
+import { buttonNamed, press, sendCommand } from '../helpers/room.ts';
+import { expectNodeStatus } from '../helpers/screen.ts';
 
 const caption = (page: Page) => page.locator('[role=status][data-headline=caption]');
-const expectLeader = (page: Page, name: string) =>
-  expect(ringNodes(page).and(page.getByLabel(new RegExp(`^${name}\\b.*leader`)))).toBeVisible();
+const expectLeader = (page: Page, name: string) => expectNodeStatus(page, name, /^leader/);
 
 /** Waits until the choice has taken effect: another stop or other rules may have to be simulated first. */
 async function choose(page: Page, name: string): Promise<void> {
@@ -23,7 +22,8 @@ async function byHand(page: Page, ...moves: readonly string[]): Promise<void> {
   for (const move of moves) {
     const [, name, text = move] = /^(S\d) (.*)/.exec(move) ?? [];
     if (name) await press(page.getByRole('radio', { name: new RegExp(`^${name}\\b`) }));
-    await press(page.getByRole('button', { name: new RegExp(`^(Let it expire: )?${text}`) }));
+    if (text.startsWith('put')) await sendCommand(page, text);
+    else await press(page.getByRole('button', { name: new RegExp(`^(Let it expire: )?${text}`) }));
   }
 }
 
@@ -80,8 +80,15 @@ test('Figure 8 (d) by hand: the checker objects only without the rule, and a lin
     `${name} Send a heartbeat`,
     'Deliver all',
   ];
-  await byHand(page, ...stands('S1'), 'S1 Write pizza', 'S2 Deliver', 'S1 Crash', 'Drop all');
-  await byHand(page, ...stands('S5'), 'S5 Write soup', 'S5 Crash', 'Drop all', ...comesBack('S1'));
+  await byHand(page, ...stands('S1'), 'S1 put x = pizza', 'S2 Deliver:', 'S1 Crash', 'Drop all');
+  await byHand(
+    page,
+    ...stands('S5'),
+    'S5 put x = soup',
+    'S5 Crash',
+    'Drop all',
+    ...comesBack('S1'),
+  );
   const alert = page.getByRole('alert');
   await expect(logCell(page, 'S1', /1, .*, committed: .*pizza$/)).toContainText('pizza');
   await expect(page.getByRole('region', { name: 'Logs' }).getByText('put x = pizza')).toHaveCount(

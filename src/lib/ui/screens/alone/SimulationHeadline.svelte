@@ -18,7 +18,12 @@
 </script>
 
 <section aria-label="Captions">
-  <div class:caption role="status" data-headline={caption ? 'caption' : undefined}>
+  <div
+    class:caption
+    class:short={cluster.isDeskOpen}
+    role="status"
+    data-headline={caption ? 'caption' : undefined}
+  >
     {#if caption}
       <p class="title"><Text value={caption.title} /></p>
       <p><Explained text={caption.text} /></p>
@@ -54,6 +59,10 @@
   @media (--phone) {
     .caption {
       font-size: var(--t-s);
+    }
+
+    .short {
+      min-height: 0;
     }
 
     .title {

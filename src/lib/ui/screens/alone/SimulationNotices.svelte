@@ -103,7 +103,7 @@
   <LinearizabilityCheckOffer seats={machineViewsOf(frame, cluster.viewContext)} {onCheck} />
 {/key}
 {#if !stop && !task}
-  <p class="small" role="status" aria-label="What to do">
+  <p class="small" class:aside={cluster.deskPlayback.opened} role="status" aria-label="What to do">
     <Text value={cause} /> <span class="soft"><Explained text={hint} /></span>
   </p>
 {/if}
@@ -141,6 +141,11 @@
 
     p {
       font-size: var(--t-xs);
+    }
+
+    /* An open message leaves the ring little height. */
+    .aside {
+      display: none;
     }
   }
 </style>

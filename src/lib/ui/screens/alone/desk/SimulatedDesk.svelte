@@ -72,10 +72,8 @@
     --touch: 32px;
 
     display: flex;
-    flex: 1 1 100%;
-    flex-wrap: wrap;
-    gap: var(--s1) var(--s2);
-    min-width: 0;
+    gap: var(--s2);
+    padding: 0 var(--s2) var(--s1) var(--s3);
   }
 
   .replicas {
@@ -89,7 +87,26 @@
     flex-wrap: nowrap;
   }
 
-  button {
+  .row {
+    flex: none;
+    align-self: start;
+  }
+
+  .tools :global(button) {
     padding-inline: var(--s2);
+    white-space: nowrap;
+  }
+
+  @media (--phone) {
+    .tools {
+      gap: var(--s1);
+      padding-inline: var(--s1);
+    }
+
+    .tools :global(button) {
+      min-width: 28px;
+      padding-inline: var(--s1);
+      font-size: var(--t-xs);
+    }
   }
 </style>

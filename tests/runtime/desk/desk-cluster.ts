@@ -60,8 +60,15 @@ export async function deskCluster(name, { seed = 1, nodes = 4, delayMin = 20 } =
     write: (client, value) => step({ type: 'request', client, command: put(value) }),
     stopAt: (machine, direction, ...kinds) =>
       cluster.act(machine, { type: 'stopAt', kinds: kinds.map((kind) => ({ direction, kind })) }),
-    send: (machine, { id }, changes, edited, original = []) =>
-      cluster.act(machine, { type: 'send', id, changes, edited, original }),
+    /** `receivers` are those of the edit, and then those of the original. */
+    send: (machine, { id }, changes, ...receivers) =>
+      cluster.act(machine, {
+        type: 'send',
+        id,
+        changes,
+        edited: receivers[0],
+        original: receivers[1] ?? [],
+      }),
     /** The newest row of `kind` that is not held; with `from`, one that came from that machine. */
     last: (machine, kind, from = null) =>
       present(

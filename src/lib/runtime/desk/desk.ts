@@ -309,9 +309,10 @@ export class Desk {
       if (lie) this.#context.onLie(lie);
       this.#report(lie ? 'edit' : 'deliver', { ...row, direction: 'out' }, receivers);
       const head = lie ? host.stepEdit(sends) : row.envelope;
+      // The edit leaves first. Votes for the original could otherwise reach its receiver before it, and make it moot.
       for (const [to, version] of [
-        [original, row.message],
         [edited, message],
+        [original, row.message],
       ] as const) {
         if (to.length === 0) continue;
         const envelope = { ...head, messages: [version] };

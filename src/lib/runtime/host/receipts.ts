@@ -73,8 +73,8 @@ export class ReceiptWriter {
       last && now < last.since + receiptLimits.periodMs ? last : { since: now, count: 0 };
     this.#periods.set(from, { since, count: count + 1 });
     if (count < receiptLimits.perPeriodMax && envelope.messages.length === 1) return envelope;
-    const { receipt: _receipt, ...plain } = envelope;
-    return plain;
+    const { cluster, incarnation, lamport, clock, steps, messages } = envelope;
+    return { cluster, incarnation, lamport, clock, steps, messages };
   }
 
   /** Call it when `envelope` is dropped before the core. */

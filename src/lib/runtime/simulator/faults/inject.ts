@@ -20,10 +20,8 @@ export function injectScriptStep(simulation: Simulation, step: ScriptStep): void
       return clients.query(step.client, step.key, step.read ?? 'index');
     case 'vanish':
       return clients.vanish(step.client);
-    case 'propose': {
-      const instance = simulation.summary(step.machine)?.instances?.open.instance ?? 0;
-      return operate(simulation, step.machine, { type: 'propose', instance, value: step.value });
-    }
+    case 'propose':
+      return propose(simulation, step);
     case 'toss':
       return operate(simulation, step.machine, { type: 'toss' });
     case 'pick':
@@ -44,8 +42,7 @@ export function injectScriptStep(simulation: Simulation, step: ScriptStep): void
       return cut(simulation, step);
     case 'mend':
       network.mend(step.from, step.to);
-      network.mend(step.to, step.from);
-      return;
+      return network.mend(step.to, step.from);
     case 'clog':
       counts.F5++;
       return network.clog(step.from, step.to, step.ticks);
@@ -171,6 +168,14 @@ function operate(
 ): void {
   const self = idOf(machine);
   if (machines[machine]?.receive(self, { type: 'operation', operation })) counts.F19++;
+}
+
+function propose(
+  simulation: Simulation,
+  { machine, value }: Extract<ScriptStep, { type: 'propose' }>,
+): void {
+  const instance = simulation.summary(machine)?.instances?.open.instance ?? 0;
+  operate(simulation, machine, { type: 'propose', instance, value });
 }
 
 function turn(

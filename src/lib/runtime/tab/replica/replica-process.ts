@@ -2,7 +2,6 @@
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import type { DurableState } from '#protocols/shared/contract/replica.ts';
-import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import {
   formatFailure,
   type FileFailure,
@@ -48,16 +47,13 @@ import { Poller } from './poller.ts';
 import { ScreenUpdateScheduler } from './screen-update-scheduler.ts';
 import { TabEnvironment } from './tab-environment.ts';
 import { SwitchableReplica, type AnyReplica } from './switchable-replica.ts';
-import type { WorkerDesk } from './worker-desk.ts';
+import { LazyDesk } from './lazy-desk.ts';
+import { PendingReports } from './pending-reports.ts';
 import { StoreWatcher } from './store-watcher.ts';
 import type { EvidencePool } from './evidence-pool.ts';
 import {
   type FromReplicaWorker,
-  type LieReport,
-  lieReportsMax,
   type ClientToReplicaMessage,
-  type OwnLieReport,
-  printedLinesMax,
   type RoomTime,
   type WaitingCounts,
   type ToReplicaWorker,
@@ -81,6 +77,7 @@ interface Running {
   readonly gate: FreezeInputGate<unknown>;
   readonly inbound: InboundVerifier<unknown>;
   readonly receipts: ReceiptWriter;
+  readonly desk: LazyDesk;
   readonly signer: Signer | null;
   readonly envelopes: EnvelopeCodec<unknown>;
   readonly requests: GenericSchema<unknown, RequestEnvelope>;
@@ -119,6 +116,7 @@ export class ReplicaProcess {
   readonly #post: (message: FromReplicaWorker) => void;
   readonly #platform: Platform;
   readonly #receipts: ReadReceipts;
+  readonly #reports: PendingReports;
   readonly #storeWatcher: StoreWatcher;
   readonly #sandbox: () => Promise<Sandbox>;
   #boot: Boot | null = null;
@@ -128,20 +126,9 @@ export class ReplicaProcess {
   #early: Live[] = [];
   /** Resolves when the lies that were requested last are loaded. */
   #liesLoaded: Promise<void> = Promise.resolve();
-  #lies: LieReport[] = [];
-  #liesTold = 0;
-  /** The report on a user-written lie that has not been posted to the page yet. */
-  #ownLie: OwnLieReport | null = null;
-  #prints: string[] = [];
-  /** The number of the last executed slot. `#unreportedSlots` holds the slots not yet posted to the page. */
-  #executed = 0;
-  #unreportedSlots: ExecutedSlot[] = [];
   /** The counts as last posted to the page. */
   #waiting: WaitingCounts = { waiting: null, held: 0 };
   #time: RoomTime = 'running';
-  /** The message desk; `null` until a person has opened it. */
-  #desk: WorkerDesk | null = null;
-  #deskLoaded: Promise<WorkerDesk> | null = null;
   /** The number of writes that a lying disk holds only in memory, as last posted to the page. */
   #unstoredWrites = 0;
   #reportsSteps = false;
@@ -150,6 +137,7 @@ export class ReplicaProcess {
     this.#platform = platform;
     this.#post = post;
     this.#receipts = new ReadReceipts(post);
+    this.#reports = new PendingReports(post, () => this.#poller?.wake());
     this.#storeWatcher = new StoreWatcher(platform, (update) =>
       post({ type: 'watched', ...update }),
     );
@@ -195,7 +183,7 @@ export class ReplicaProcess {
       {
         sandbox: this.#sandbox,
         load: platform.load,
-        printLine: (line) => this.#print(line),
+        printLine: (line) => this.#reports.addPrint(line),
         reportFailure: (failure) => this.#stopFor(failure),
       },
     );
@@ -276,8 +264,9 @@ export class ReplicaProcess {
     const requests = requestEnvelopeSchema(protocol.clientMessage);
     const createTwin = (): AnyReplica => create().core;
     const gate = new FreezeInputGate<unknown>((from, arrival) => {
-      if (arrival.type !== 'envelope' || !this.#desk?.isInUse) inbound.receive(from, arrival);
-      else this.#desk.desk.incoming(from, arrival.envelope);
+      const desk = this.#running?.desk.inUse;
+      if (desk && arrival.type === 'envelope') desk.incoming(from, arrival.envelope);
+      else inbound.receive(from, arrival);
     });
     const parts = { protocol, host, gate, envelopes, requests, environment, storage, feed };
     const inputs = { inbound, receipts, signer };
@@ -295,18 +284,13 @@ export class ReplicaProcess {
       this.#post({ type: 'stepped', event, summary: protocol.summarize(core.state) });
     this.#storeWatcher.afterStep(event.effects);
     this.#noticeEnd(event, service);
-    this.#noticeExecuted(protocol.executedAbove?.(core.state, this.#executed) ?? []);
-    if (!feed.isUpToDate || this.#unreportedSlots.length > 0) this.#poller?.wake();
-  }
-
-  #print(line: string): void {
-    if (this.#prints.push(line) > printedLinesMax) this.#prints.shift();
-    this.#poller?.wake();
+    this.#reports.addExecuted(protocol.executedAbove?.(core.state, this.#reports.executed) ?? []);
+    if (!feed.isUpToDate) this.#poller?.wake();
   }
 
   /** Halts after a student's file failed. Its printed output is posted first, because it may explain the failure. */
   #stopFor(failure: FileFailure): void {
-    this.#publishReports();
+    this.#reports.publish();
     const line = failure.line !== null && { line: failure.line };
     this.#post({ type: 'halted', why: formatFailure(failure), damaged: false, ...line });
   }
@@ -317,7 +301,8 @@ export class ReplicaProcess {
     return new FaultyStorage({ real, after, log, onCacheChange: () => this.#publishUnstored() });
   }
 
-  #begin(running: Running, durable: DurableState): void {
+  #begin(parts: Omit<Running, 'desk'>, durable: DurableState): void {
+    const running = { ...parts, desk: this.#createDesk(parts) };
     const { time, device, epoch } = this.#boot as Boot;
     const { host } = running;
     this.#running = running;
@@ -336,17 +321,17 @@ export class ReplicaProcess {
   /** Posts all pending updates to the page. Returns how long the poller may sleep if the replica stays idle, in ms. */
   #publish(running: Running): number {
     const { feed, recorder } = running;
-    this.#publishReports();
+    this.#reports.publish();
     this.#publishWaiting(running);
     this.#publishUnstored();
-    this.#desk?.publish();
+    running.desk.loaded?.publish();
     // While time stands still, people step by hand, so publish each step at once, even a routine one.
     const isByHand = this.#time !== 'running';
     if (isByHand) feed.follow();
     feed.publishDue();
     const recorded = recorder.flushLine();
     if (recorded !== '') this.#post({ type: 'send', dispatches: [], recorded });
-    return feed.isUpToDate && !isByHand && !this.#desk?.isShown ? feed.dueInMs : 0;
+    return feed.isUpToDate && !isByHand && !running.desk.loaded?.isShown ? feed.dueInMs : 0;
   }
 
   #handle(running: Running, message: Live): void {
@@ -395,17 +380,16 @@ export class ReplicaProcess {
       case 'time':
         return this.#setTime(running, message.time);
       case 'watchDesk':
-        return this.#atDesk(running, (desk) => desk.watch(message.watch));
+        return running.desk.use((desk) => desk.watch(message.watch));
       case 'desk': {
         const { command } = message;
-        if (command.type !== 'expire')
-          return this.#atDesk(running, (desk) => desk.perform(command));
+        if (command.type !== 'expire') return running.desk.use((desk) => desk.perform(command));
         const before = protocol.terms.timers[command.timer]?.precedingTimers ?? [];
         if (this.#time !== 'running') host.expire([...before, command.timer]);
         return;
       }
       case 'receipt':
-        return this.#desk?.desk.onReceipt(message.from, message.receipt);
+        return running.desk.loaded?.desk.onReceipt(message.from, message.receipt);
       default:
         return message satisfies never;
     }
@@ -422,29 +406,10 @@ export class ReplicaProcess {
     if (time !== 'frozen') gate.open();
   }
 
-  /** Loads the desk if necessary, and then calls `use`. Calls keep their order. */
-  #atDesk(running: Running, use: (desk: WorkerDesk) => void): void {
-    this.#deskLoaded ??= this.#loadDesk(running);
-    this.#deskLoaded.then(
-      // Continue in a separate microtask, because the promise would swallow the core's exceptions.
-      (desk) =>
-        queueMicrotask(() => {
-          use(desk);
-          this.#onDeskChange(running, desk);
-        }),
-      (error: unknown) => {
-        this.#deskLoaded = null;
-        if (isChunkLoadFailure(String(error))) this.#post({ type: 'deskMissing' });
-        else this.#platform.reportError(error);
-      },
-    );
-  }
-
-  async #loadDesk(running: Running): Promise<WorkerDesk> {
+  #createDesk(running: Omit<Running, 'desk'>): LazyDesk {
     const { protocol, host, gate, inbound, environment, signer } = running;
     const { self, epoch } = this.#boot as Boot;
-    const { WorkerDesk } = await this.#platform.load(() => import('./worker-desk.ts'));
-    const desk: WorkerDesk = new WorkerDesk({
+    const desk: LazyDesk = new LazyDesk(this.#platform, {
       protocol,
       self,
       voters: epoch.voters,
@@ -455,30 +420,22 @@ export class ReplicaProcess {
       deliver: (from, envelope) => inbound.receive(from, { type: 'envelope', from, envelope }),
       timers: () => (this.#time === 'running' ? [] : host.runningTimers),
       post: this.#post,
-      tell: (lie) => this.#tell(lie),
-      onChange: () => this.#onDeskChange(running, desk),
+      tell: this.#reports.addLie,
+      onChange: () => {
+        environment.desk = desk.inUse;
+        // The page hears of a held message at once, because it may have to stop the room's clocks.
+        this.#publishWaiting({ gate, desk });
+        this.#poller?.wake();
+      },
     });
-    return (this.#desk = desk);
-  }
-
-  /** The page hears of a held message at once, because it may have to stop the room's clocks. */
-  #onDeskChange(running: Running, { desk, isInUse }: WorkerDesk): void {
-    running.environment.desk = isInUse ? desk : null;
-    this.#publishWaiting(running);
-    this.#poller?.wake();
-  }
-
-  #tell(lie: LieReport): void {
-    this.#liesTold++;
-    this.#lies = [...this.#lies.slice(1 - lieReportsMax), lie];
-    this.#poller?.wake();
+    return desk;
   }
 
   #refuse(from: MemberId, why: InputRefusal, input: ReplicaInput<unknown>): void {
     this.#post({ type: 'refused', from, as: 'lie' });
     if (!('envelope' in input)) return;
     this.#running?.receipts.refused(from, input.envelope, why);
-    if (this.#desk?.isInUse) this.#desk.desk.onRefused(from, input.envelope);
+    this.#running?.desk.inUse?.onRefused(from, input.envelope);
   }
 
   #receive({ gate, envelopes, ...running }: Running, from: MemberId, section: FrameSection): void {
@@ -526,14 +483,14 @@ export class ReplicaProcess {
       const tools = { self, voters, timing, createTwin, readDisk: () => recorder.read(durable) };
       const source = behaviours.find((one) => one.source !== undefined)?.source ?? '';
       const observer: LieObserver = {
-        changed: (sent) => this.#noteOwnLie({ source, sent, failure: null }),
-        failed: (_, failure) => this.#noteOwnLie({ source, sent: [], failure }),
+        changed: (sent) => this.#reports.addOwnLie({ source, sent, failure: null }),
+        failed: (_, failure) => this.#reports.addOwnLie({ source, sent: [], failure }),
       };
       return makeLiar(honest, {
         protocol,
         behaviours,
         tools,
-        tell: (lie) => this.#tell(lie),
+        tell: this.#reports.addLie,
         sandbox,
         observer,
         load: platform.load,
@@ -542,15 +499,8 @@ export class ReplicaProcess {
     if (behaviours.some(({ words }) => words)) host.startLie();
   }
 
-  #noteOwnLie(update: OwnLieReport): void {
-    const before = this.#ownLie?.source === update.source ? this.#ownLie : null;
-    const sent = [...(before?.sent ?? []), ...update.sent].slice(-lieReportsMax);
-    this.#ownLie = { ...update, sent, failure: before?.failure ?? update.failure };
-    this.#poller?.wake();
-  }
-
-  #publishWaiting({ gate }: Running): void {
-    const counts = { waiting: gate.held?.length ?? null, held: this.#desk?.desk.heldCount ?? 0 };
+  #publishWaiting({ gate, desk }: Pick<Running, 'gate' | 'desk'>): void {
+    const counts = { waiting: gate.held?.length ?? null, held: desk.loaded?.desk.heldCount ?? 0 };
     if (counts.waiting !== this.#waiting.waiting || counts.held !== this.#waiting.held)
       this.#post({ type: 'waiting', ...counts });
     this.#waiting = counts;
@@ -561,26 +511,6 @@ export class ReplicaProcess {
     if (storage.cachedWrites === this.#unstoredWrites) return;
     this.#unstoredWrites = storage.cachedWrites;
     this.#post({ type: 'unstored', unstored: storage.unstored });
-  }
-
-  #publishReports(): void {
-    if (this.#prints.length > 0) this.#post({ type: 'prints', lines: this.#prints.splice(0) });
-    if (this.#ownLie) this.#post({ type: 'ownLie', ...this.#ownLie });
-    this.#ownLie = null;
-    if (this.#lies.length > 0) {
-      this.#post({ type: 'lies', lies: this.#lies, count: this.#liesTold });
-      this.#liesTold = 0;
-      this.#lies = [];
-    }
-    if (this.#unreportedSlots.length > 0) {
-      this.#post({ type: 'executed', slots: this.#unreportedSlots });
-      this.#unreportedSlots = [];
-    }
-  }
-
-  #noticeExecuted(slots: readonly ExecutedSlot[]): void {
-    this.#executed = slots.at(-1)?.n ?? this.#executed;
-    this.#unreportedSlots.push(...slots);
   }
 
   #noticeEnd({ effects }: TraceEvent<unknown, unknown>, service: Service): void {

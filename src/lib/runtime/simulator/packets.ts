@@ -24,6 +24,9 @@ export interface PacketInTransit {
   readonly isHeld: boolean;
 }
 
+export const messagesInPacket = ({ packet }: PacketInTransit): readonly unknown[] =>
+  packet.type === 'envelope' ? packet.envelope.messages : [];
+
 /** A packet that was sent earlier, kept so that it can be replayed. */
 export interface SentPacket {
   readonly at: Ticks;

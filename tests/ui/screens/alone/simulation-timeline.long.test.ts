@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { stepsAt, type ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import type { PacketInTransit } from '#runtime/simulator/packets.ts';
+import { messagesInPacket, type PacketInTransit } from '#runtime/simulator/packets.ts';
 import type { DeskCommand } from '#runtime/tab/desk-view.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { ringSidesOf, sideHeadingsOf } from '#ui/cluster/stage/ring/sides.ts';
@@ -13,7 +13,7 @@ import {
   unfreezeActions,
 } from '#ui/screens/alone/script-actions.ts';
 import { branchTreeOf } from '#ui/screens/alone/branches/branch-tree.ts';
-import { messagesInPacket, waitingRowId } from '#ui/screens/alone/desk/desk-steps.ts';
+import { waitingRowId } from '#ui/screens/alone/desk/desk-steps.ts';
 import { simulatedDeskView } from '#ui/screens/alone/desk/desk-view.ts';
 import { findDecisiveEvent } from '#ui/screens/alone/branches/decisive-event.ts';
 import { timelineFrameDigest } from '#ui/screens/alone/timeline-frame.ts';

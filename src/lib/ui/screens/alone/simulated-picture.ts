@@ -6,6 +6,7 @@ import { isLinkCut } from '#runtime/controls/link-fault.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { epochTimingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import { messagesInPacket } from '#runtime/simulator/packets.ts';
 import { drawnLieOf, withoutLiar } from '#ui/cluster/lies/drawn-lie.ts';
 import {
   inFlightMessagesMax,
@@ -16,7 +17,6 @@ import {
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { type SeatView } from '#runtime/cluster/seat-view.ts';
-import { messagesInPacket } from './desk/desk-steps.ts';
 import type { TimelineFrame, ReplicaFrame } from './timeline-frame.ts';
 import type { SimulationTimeline } from './simulation-timeline.ts';
 import { seatViewsOf, type Viewer } from '#runtime/cluster/seat-views.ts';

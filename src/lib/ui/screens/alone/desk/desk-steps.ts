@@ -2,7 +2,11 @@
 import { deskActLimits, mapPeers } from '#protocols/shared/checking/desk-act.ts';
 import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { pickMessageInTransit, type PacketInTransit } from '#runtime/simulator/packets.ts';
+import {
+  messagesInPacket,
+  pickMessageInTransit,
+  type PacketInTransit,
+} from '#runtime/simulator/packets.ts';
 import type { DeskCommand } from '#runtime/tab/desk-view.ts';
 import type { TimelineFrame } from '../timeline-frame.ts';
 
@@ -12,9 +16,6 @@ const waitingPrefix = 'packet-';
 /** A `pick` step names a message by this many of its short fields, so that it fits into a link. */
 const fieldsMax = 16;
 const fieldCharactersMax = 64;
-
-export const messagesInPacket = ({ packet }: PacketInTransit): readonly unknown[] =>
-  packet.type === 'envelope' ? packet.envelope.messages : [];
 
 export const waitingRowId = ({ id }: PacketInTransit, place: number): string =>
   `${waitingPrefix}${id}-${place}`;

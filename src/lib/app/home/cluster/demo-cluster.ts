@@ -9,7 +9,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import { Membership } from '#runtime/room/membership.ts';
 import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
-import { messagesInPacket } from '#ui/screens/alone/desk/desk-steps.ts';
+import { messagesInPacket } from '#runtime/simulator/packets.ts';
 import { runningClusterSetup } from '#ui/screens/alone/scenarios.ts';
 import { endpointNameIn } from '#ui/screens/alone/script-text.ts';
 import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';

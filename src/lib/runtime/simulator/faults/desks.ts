@@ -93,7 +93,7 @@ export class SimulatedDesks {
 
   #create(i: number, ports: DeskPorts): Desk {
     const { options, idOf, machines, liars, monitor } = this.#simulation;
-    const { harness, world, lied, onDeed } = options;
+    const { harness, world, onDeed } = options;
     const self = idOf(i);
     return new Desk({
       ...ports,

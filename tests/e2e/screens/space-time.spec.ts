@@ -22,6 +22,8 @@ test('steps and messages: an election is found, explained by its recording, and 
   await press(step.getByRole('button', { name: 'State before and after' }));
   const role = step.getByRole('row', { name: /^Role/ });
   await expect(role).toHaveText(/Role\s*candidate\s*leader/);
+  await press(step.getByRole('button', { name: 'Whole messages' }));
+  await expect(step.getByRole('list', { name: 'Fields' })).toContainText(/voteGranted\s*true/);
   // The vote that caused it, on another replica.
   await diagram.getByRole('region', { name: /^Steps/ }).focus();
   await page.keyboard.press('b');

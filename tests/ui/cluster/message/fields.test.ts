@@ -6,7 +6,7 @@ import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { messageFields, partAt, type Field } from '#ui/cluster/message/fields.ts';
 import { digestOriginText, moderatedCommand } from '#ui/cluster/message/message-text.ts';
 import { put } from '../../../runtime/desk/desk-cluster.ts';
-import { present } from '../../../setup/present.ts';
+import { nonEmpty, present } from '../../../setup/present.ts';
 
 const secret = 'secret-word';
 
@@ -58,9 +58,10 @@ describe('the fields of a whole message', () => {
       const kinds = new Map(
         messages.map((one) => [`${one.type} ${JSON.stringify(one).length}`, one]),
       );
-      expect(kinds.size).toBeGreaterThan(0);
-      for (const message of kinds.values()) {
-        for (const { path, name: label, content } of unfolded(messageFields(message, source))) {
+      for (const message of nonEmpty([...kinds.values()])) {
+        for (const { path, name: label, content } of nonEmpty(
+          unfolded(messageFields(message, source)),
+        )) {
           const part = partAt(message, path);
           expect('value' in content ? content.value : part).toBe(part);
           expect(part).toBeDefined();

@@ -42,7 +42,7 @@
             onclick={() => toggle(key)}
           >
             <span class="name">
-              <Icon name={count === undefined ? 'right' : 'down'} size={14} />
+              <span class="arrow"><Icon name="down" size={14} /></span>
               <span translate="no">{name}</span>
             </span>
             <span class="value">
@@ -142,6 +142,15 @@
 
   .name {
     color: var(--ink-soft);
+  }
+
+  .arrow {
+    display: grid;
+    margin-right: 2px;
+  }
+
+  [aria-expanded='false'] .arrow {
+    rotate: -90deg;
   }
 
   .value {

@@ -134,7 +134,11 @@ export function commandOf(
   const { client, command = value } = value;
   const isRequest = typeof client === 'string' && isClientId(client);
   if ((command !== value && !isRequest) || !v.is(commandSchema, command)) return null;
-  return { type: 'command', command, writer: isRequest ? ownerOf(client) : null };
+  return {
+    type: 'command',
+    command: command as Command,
+    writer: isRequest ? ownerOf(client) : null,
+  };
 }
 
 function listGroupOf(path: FieldPath, items: readonly unknown[], source: FieldSource): FieldGroup {

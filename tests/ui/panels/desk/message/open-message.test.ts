@@ -5,13 +5,14 @@ import {
   emptyDraft,
   prepareCommandOf,
   previewOf,
-  receiversOf,
+  tickedReceiversOf,
   sendCommandsOf,
   signingText,
-  versionLabelsOf,
+  draftLabelsOf,
+  withReceiversInTurn,
   wordPathOf,
 } from '#ui/panels/desk/message/draft.ts';
-import { reactionsTo } from '#ui/panels/desk/message/reactions.ts';
+import { convictionOver, reactionsTo } from '#ui/panels/desk/message/reactions.ts';
 import {
   deskCluster,
   number,
@@ -67,14 +68,14 @@ describe('an edit at the desk', () => {
     const changes = [word('batch.0', ' sushi ')];
     expect(held.signing(changes)).toBe('Your key signs both. That can convict you.');
     expect(held.preview(changes).digest).not.toBeNull();
-    expect(versionLabelsOf(draftOf(changes), held.row(), [])).toMatchObject({
+    expect(draftLabelsOf(draftOf(changes), held.row(), [])).toMatchObject({
       original: { text: 'soup' },
       edited: { text: 'sushi' },
     });
     held.send(draftOf(changes));
     expect(held.reactions()).toEqual([
-      'Ben,Cleo | accepted | soup | It sent PREPARE. | ',
-      'Dan | accepted | sushi | It sent PREPARE. | ',
+      'Dan | accepted | sushi | Then sent PREPARE. | ',
+      'Ben,Cleo | accepted | soup | Then sent PREPARE. | ',
     ]);
     held.send(draftOf([word('batch.0', 'rice')]));
     expect(held.reactions().at(-1)).toMatch(/^Dan \| refused \| rice \| It refuses .* \| P5$/);
@@ -101,9 +102,20 @@ describe('an edit at the desk', () => {
     expect(sendCommandsOf(draftOf([], { original: [dan] }), incoming)).toMatchObject([
       { type: 'send' },
     ]);
-    expect(receiversOf(draftOf([word('batch.0', 'x')]), incoming)).toEqual({
+    expect(tickedReceiversOf(draftOf([word('batch.0', 'x')]), incoming)).toEqual({
       original: [],
       edited: [],
+    });
+  });
+
+  test('by default the edit goes to the replica before its sender, never to the next leader', async () => {
+    const { row, voters } = await heldProposal('pbft', 'PRE-PREPARE');
+    const [ana, ben, cleo, dan] = voters;
+    const held = { ...row(), heldFor: [ana, ben, dan] };
+    const ordered = withReceiversInTurn(held, { self: cleo, voters });
+    expect(tickedReceiversOf(draftOf([word('batch.0', 'x')]), ordered)).toEqual({
+      original: [dan, ana],
+      edited: [ben],
     });
   });
 
@@ -122,13 +134,25 @@ describe('an edit at the desk', () => {
     cluster.write(0, 'soup');
     expect(old.reactions()).toEqual([]);
     expect(old.reactions({ preparedAfter: 0 })).toEqual([
-      'Ben,Cleo | accepted | soup | It sent PREPARE. | ',
-      'Dan | accepted | sushi | It sent PREPARE. | ',
+      'Dan | accepted | sushi | Then sent PREPARE. | ',
+      'Ben,Cleo | accepted | soup | Then sent PREPARE. | ',
     ]);
   });
 });
 
 describe('a reaction', () => {
+  test('names only the conviction of the sender for this message', () => {
+    const over = (accused, digest) => ({
+      accused,
+      statements: [{ kind: 'PREPARE', subject: { digest } }],
+    });
+    const convictions = [over('ben', 'd1'), over('ana', 'd2'), over('ana', 'd1')];
+    expect(convictionOver({ kind: 'PREPARE', digests: ['d1'] }, 'ana', convictions)).toBe(
+      convictions[2],
+    );
+    expect(convictionOver({ kind: 'COMMIT', digests: ['d1'] }, 'ana', convictions)).toBeUndefined();
+  });
+
   test('to a forged vote is a refusal of its signature', async () => {
     const cluster = await deskCluster('pbft');
     const vote = open(cluster, 0, cluster.last(0, 'COMMIT'));
@@ -159,7 +183,7 @@ describe('a reaction', () => {
     beat.send(draftOf(changes));
     expect(beat.reactions()).toEqual([
       expect.stringMatching(
-        /refused \| the edit \| .* leads a term that is over\. It sent .* \| R2$/,
+        /refused \| the edit \| .* leads a term that is over\. Then sent .* \| R2$/,
       ),
     ]);
     const moderate = (_, note) => ({ ...note, reason: 'no-match' });
@@ -174,7 +198,7 @@ describe('a reaction', () => {
     cluster.step({ type: 'crash', machine: others[1] });
     append.send(draftOf([word('entries.0.request', 'sushi')], { edited: [first, second] }));
     expect(append.reactions()).toEqual([
-      `${nameOf(first)} | unchanged | sushi | It sent AppendEntriesResponse. | `,
+      `${nameOf(first)} | unchanged | sushi | Then sent AppendEntriesResponse. | `,
       `${nameOf(second)} | unknown | sushi |  | `,
     ]);
   });

@@ -12,15 +12,19 @@
   interface Props {
     readonly row: RowView;
     readonly nameOf: (id: ReplicaId) => string;
+    /** How many other replicas there are. */
+    readonly peerCount: number;
+    readonly showsMeaning: boolean;
     readonly onBack: () => void;
     readonly children: Snippet;
   }
-  const { row, nameOf, onBack, children }: Props = $props();
+  const { row, nameOf, peerCount, showsMeaning, onBack, children }: Props = $props();
   const room = getRoomProtocol();
 
   const way = $derived.by(() => {
     const { state, direction, heldFor, peers } = row;
-    const names = (ids: readonly ReplicaId[]) => formatShortList(ids.map(nameOf));
+    const names = (ids: readonly ReplicaId[]) =>
+      ids.length > 1 && ids.length === peerCount ? 'all' : formatShortList(ids.map(nameOf));
     if (direction === 'out' && heldFor.length > 0) return `held for ${names(heldFor)}`;
     const route = `${direction === 'in' ? 'from' : 'to'} ${names(peers)}`;
     return state === 'passed' ? route : `${state}, ${route}`;
@@ -34,8 +38,8 @@
   <div>
     <h3><span translate="no">{row.summary?.name ?? row.kind}</span></h3>
     <span class="small soft"><Text value={way} /></span>
-    {#if row.summary}
-      <p class="small soft meaning"><Text value={meaningOf(row.summary, room.screen.terms)} /></p>
+    {#if row.summary && showsMeaning}
+      <p class="small soft"><Text value={meaningOf(row.summary, room.screen.terms)} /></p>
     {/if}
   </div>
   {@render children()}

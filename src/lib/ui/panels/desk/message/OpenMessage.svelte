@@ -1,6 +1,5 @@
 <!-- @component One open message at the desk: its fields, the person's edit, its receivers, and what they did with it. -->
 <script lang="ts">
-  import { tick } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { protocolNamed } from '#protocols/registry.ts';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
@@ -24,11 +23,12 @@
     emptyDraft,
     prepareCommandOf,
     previewOf,
-    receiversOf,
+    tickedReceiversOf,
     sendCommandsOf,
     signingText,
-    versionLabelsOf,
+    draftLabelsOf,
     withChange,
+    withReceiversInTurn,
     wordPathOf,
   } from './draft.ts';
   import { convictionOver, reactionsTo } from './reactions.ts';
@@ -73,6 +73,7 @@
 
   let draft = $state.raw(emptyDraft);
   let showsAll = $state(false);
+  let reactionsHeight = $state(0);
   let end: HTMLElement | undefined = $state();
   /** Whether the person's last press was one that sends, so that the reactions must come into sight. */
   let awaitsReactions = false;
@@ -84,18 +85,16 @@
   const isChanged = $derived(preview !== null && draft.changes.length > 0);
   /** A draft counts for nothing while edits are forbidden. */
   const validDraft = $derived(preview ? draft : { ...draft, changes: [] });
-  const receivers = $derived(receiversOf(validDraft, row));
-  const commands = $derived(preview?.error ? [] : sendCommandsOf(validDraft, row));
+  const orderedRow = $derived(withReceiversInTurn(row, editor));
+  const receivers = $derived(tickedReceiversOf(validDraft, orderedRow));
+  const commands = $derived(preview?.error ? [] : sendCommandsOf(validDraft, orderedRow));
+  const labels = $derived(draftLabelsOf(validDraft, row, digests));
   const isHeldOut = $derived(direction === 'out' && row.heldFor.length > 0);
   const candidates = $derived(preview ? view.peers : isHeldOut ? row.heldFor : []);
 
   const fields = $derived(opened ? messageFields(opened.message, editor) : []);
   const mayFold = $derived(phone.current && wordPath !== null);
-  const shownFields = $derived(
-    mayFold && !showsAll
-      ? fields.filter(({ content }) => content.type === 'digest').slice(0, 1)
-      : fields,
-  );
+  const isFolded = $derived(mayFold && !showsAll);
 
   const reactions = $derived(
     desk
@@ -109,13 +108,15 @@
   );
   const conviction = $derived.by(() => {
     const named = fields.flatMap(({ content }) => (content.type === 'digest' ? content.value : []));
-    return convictionOver(named, self, convictions());
+    return convictionOver({ kind: row.kind, digests: named }, self, convictions());
   });
 
   const remark = $derived.by(() => {
     if (isEditable && view.editBlocker) return view.editBlocker;
     if (!preview || !isChanged) return '';
     if (receivers.edited.length === 0) return 'Tick who gets the edit.';
+    if (labels.edited?.isVerbatim && labels.edited.text === labels.original?.text)
+      return 'The original has this word too. Choose another to tell them apart.';
     return signingText(preview, protocol, nameOf);
   });
   const sendLabel = $derived.by(() => {
@@ -132,22 +133,25 @@
   }
 
   function prepare() {
-    actions.actAtDesk(prepareCommandOf(draft, row, view.peers));
+    actions.actAtDesk(prepareCommandOf(draft, orderedRow, view.peers));
     draft = { ...draft, preparedAfter: desk?.deliveries.at(-1)?.number ?? 0 };
     awaitsReactions = true;
   }
 
-  const outcomes = $derived(
-    `${reactions.map(({ verdict, to }) => verdict + to.length).join()} ${conviction?.id}`,
-  );
   $effect(() => {
-    if (outcomes && awaitsReactions)
-      void tick().then(() => end?.scrollIntoView({ block: 'nearest' }));
+    if (reactionsHeight > 0 && awaitsReactions) end?.scrollIntoView({ block: 'nearest' });
   });
+  const stopAwaiting = () => (awaitsReactions = false);
 </script>
 
-<article class="stack" aria-label="The open message" oninput={() => (awaitsReactions = false)}>
-  <MessageHead {row} {nameOf} {onBack}>
+<article
+  class="stack"
+  aria-label="The open message"
+  oninput={stopAwaiting}
+  onpointerdowncapture={stopAwaiting}
+  onwheel={stopAwaiting}
+>
+  <MessageHead {row} {nameOf} peerCount={view.peers.length} showsMeaning={!isFolded} {onBack}>
     {#if mayFold}
       <button
         class="quiet small"
@@ -163,7 +167,7 @@
     <MessageFields
       {opened}
       {reader}
-      fields={shownFields}
+      fields={isFolded ? [] : fields}
       title={direction === 'in'
         ? `${nameOf(sender)}’s`
         : row.state === 'edited'
@@ -183,7 +187,7 @@
       peers={candidates}
       {receivers}
       {nameOf}
-      labels={versionLabelsOf(validDraft, row, digests)}
+      {labels}
       onChoose={(version, to) => (draft = { ...draft, chosen: { ...draft.chosen, [version]: to } })}
     />
   {/if}
@@ -201,7 +205,9 @@
     onSend={send}
     onPrepare={prepare}
   />
-  <div bind:this={end}><Reactions {reactions} {conviction} {nameOf} /></div>
+  <div bind:this={end} bind:clientHeight={reactionsHeight} class="reactions">
+    <Reactions {reactions} {conviction} {nameOf} />
+  </div>
 </article>
 
 <style>
@@ -225,6 +231,10 @@
   /* The buttons at the bottom must not cover the field that has the focus. */
   article :global(:is(input, select, button)) {
     scroll-margin-bottom: 80px;
+  }
+
+  .reactions {
+    scroll-margin-bottom: var(--s2);
   }
 
   button {

@@ -31,19 +31,18 @@
       <strong>What they did with it</strong>
       <span class="soft">(each receiver’s own claim)</span>
     </p>
-    <dl>
+    <ul class="stack tight">
       {#each reactions as reaction ([reaction.version.text, reaction.verdict, reaction.text, ...reaction.to].join())}
         {@const { label, tone } = verdicts[reaction.verdict]}
-        <dt translate="no">{reaction.to.map(nameOf).join(', ')}</dt>
-        <dd>
+        <li>
+          <strong translate="no">{reaction.to.map(nameOf).join(', ')}:</strong>
           <strong class={tone}><Text value={label} /></strong>
-          <LieValue version={reaction.version} />
-          <Text value={reaction.text} />
+          <LieValue version={reaction.version} /><Text value=". {reaction.text}" />
           {#if reaction.rule}<span class="soft"><Text value="Rule {reaction.rule}." /></span>{/if}
           <RefusalWhy outcome={reaction} />
-        </dd>
+        </li>
       {/each}
-    </dl>
+    </ul>
     {#if conviction}
       {@const { holders, title, name, claim } = conviction}
       {@const seen =
@@ -61,17 +60,3 @@
     {/if}
   {/if}
 </section>
-
-<style>
-  dl {
-    display: grid;
-    grid-template-columns: var(--field-name-width) minmax(0, 1fr);
-    gap: var(--s1) var(--s2);
-    align-items: baseline;
-  }
-
-  dt {
-    font-weight: var(--semibold);
-    overflow-wrap: anywhere;
-  }
-</style>

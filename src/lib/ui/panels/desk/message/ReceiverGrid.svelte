@@ -56,7 +56,7 @@
     {/each}
   </fieldset>
 {:else}
-  {#each versions as version (version)}
+  {#each versions.toReversed() as version (version)}
     {@const label = labels[version]}
     {#if label}
       <fieldset class="many small">

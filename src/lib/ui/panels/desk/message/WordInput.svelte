@@ -15,7 +15,7 @@
 
 <input
   aria-label={label}
-  placeholder="another word"
+  placeholder="new word"
   maxlength={lieWordCharactersMax}
   autocomplete="off"
   autocapitalize="off"

@@ -143,7 +143,7 @@ export function signingText(
 }
 
 /** A name for each version: its word, where the words tell them apart. The edit has none until something is changed. */
-export function versionLabelsOf(
+export function draftLabelsOf(
   draft: Draft,
   { carries }: RowView,
   digests: readonly DigestMeaning[],
@@ -162,10 +162,25 @@ export function versionLabelsOf(
 }
 
 /**
+ * `row` with its receivers in roster order, from the one after `self`. So the last is never the next leader of a rotation.
+ * If that one alone got an edit, the others' votes could overtake it, and nobody would see both versions.
+ */
+export function withReceiversInTurn(
+  row: RowView,
+  { self, voters }: Omit<Editor, 'protocol'>,
+): RowView {
+  const own = voters.indexOf(self);
+  const turns = [...voters.slice(own + 1), ...voters.slice(0, own + 1)];
+  const sorted = (ids: readonly ReplicaId[]): ReplicaId[] =>
+    ids.toSorted((a, b) => turns.indexOf(a) - turns.indexOf(b));
+  return { ...row, peers: sorted(row.peers), heldFor: sorted(row.heldFor) };
+}
+
+/**
  * Who gets which version. Until the person chooses, the last receiver of an outgoing message gets the edit, and all
  * others for whom it is held get the original. A copy of an incoming message goes to nobody.
  */
-export function receiversOf({ changes, chosen }: Draft, row: RowView): Receivers {
+export function tickedReceiversOf({ changes, chosen }: Draft, row: RowView): Receivers {
   const isOutgoing = row.direction === 'out';
   const held = isOutgoing ? row.heldFor : [];
   const usual = held.length > 0 || !isOutgoing ? held : row.peers;
@@ -178,7 +193,7 @@ export function receiversOf({ changes, chosen }: Draft, row: RowView): Receivers
 /** The acts that send the versions. The true message to its true receivers is no edit, and so no lie. */
 export function sendCommandsOf(draft: Draft, row: RowView): DeskCommand[] {
   const { id } = row;
-  const { original, edited } = receiversOf(draft, row);
+  const { original, edited } = tickedReceiversOf(draft, row);
   const trueReceivers = row.direction === 'out' ? row.peers : [];
   if (edited.length > 0) return [{ type: 'send', id, changes: changesOf(draft), original, edited }];
   if (original.some((one) => !trueReceivers.includes(one)))
@@ -197,7 +212,7 @@ export function prepareCommandOf(
   row: RowView,
   peers: readonly ReplicaId[],
 ): DeskCommand {
-  const receivers = receiversOf(draft, row);
+  const receivers = tickedReceiversOf(draft, row);
   const { edited } = receivers;
   const original = peers.filter((one) => !edited.includes(one) || receivers.original.includes(one));
   return { type: 'prepare', id: row.id, changes: changesOf(draft), original, edited };

@@ -44,11 +44,11 @@ const inputRefusals: Readonly<Record<InputRefusal, Omit<Outcome, 'verdict'>>> = 
     rule: 'K9',
     rationale: {
       lesson: 'trust-nobody',
-      text: 'A signature fits one statement and one key. You can name another replica as the signer, or change what it has signed, but only its own key can make a signature that fits.',
+      text: 'A signature fits one statement and one key. You can name another replica as the signer, or change what it has signed, but only its own key can make a signature that fits. Rule K9: the signature proves the signer, never a field of the message.',
     },
   },
-  overload: { text: 'It had too many signatures to check at once.', rule: 'K11', rationale: null },
-  length: { text: 'A command is longer than this room allows.', rule: 'K7', rationale: null },
+  overload: { text: 'It had too many signatures to check at once.', rule: null, rationale: null },
+  length: { text: 'A command is longer than this room allows.', rule: null, rationale: null },
 };
 
 /** Words for the reasons that the list of events leaves out, because a late message has them too. */
@@ -134,18 +134,20 @@ function deedsOf({ sent, executed }: Receipt): string[] {
     ...(executed > 0 ? [`executed ${executed === 1 ? 'a command' : `${executed} commands`}`] : []),
     ...(sent.length > 0 ? [`sent ${joinNames(sent)}`] : []),
   ];
-  return deeds.length > 0 ? [`It ${deeds.join(', and ')}.`] : [];
+  return deeds.length > 0 ? [`Then ${deeds.join(', and ')}.`] : [];
 }
 
-/** The conviction of `self` that rests on a statement about one of `digests`, if there is one. */
+/** The conviction of `self` that rests on a statement of this kind about one of these digests, if there is one. */
 export function convictionOver(
-  digests: readonly string[],
+  { kind, digests }: { readonly kind: string; readonly digests: readonly string[] },
   self: ReplicaId,
   convictions: readonly ConvictionView[],
 ): ConvictionView | undefined {
   return convictions.find(
     ({ accused, statements }) =>
       accused === self &&
-      statements.some(({ subject }) => subject && digests.includes(subject.digest)),
+      statements.some(
+        (one) => one.kind === kind && one.subject && digests.includes(one.subject.digest),
+      ),
   );
 }

@@ -11,6 +11,7 @@ import {
   waitForConviction,
   waitForFirstCommit,
 } from '../e2e/helpers/demo.ts';
+import { openDesk, reactionsOn, sendButtonOn, stopAt, wordFieldOn } from '../e2e/helpers/desk.ts';
 import { closeDetails, openDetails } from '../e2e/helpers/details.ts';
 import { startLying, waitForPrimary } from '../e2e/helpers/forensics.ts';
 import {
@@ -19,6 +20,7 @@ import {
   buttonNamed,
   openLobby,
   press,
+  sendCommand,
   showWholeLobby,
   startEpoch,
   waitCommitted,
@@ -117,6 +119,36 @@ const demo: ScreenshotTour = async (context, screenshotter) => {
   await screenshotter.inspector(other, 'live-conviction', ['Lies']);
 };
 
+const deskWith =
+  (seats: number): ScreenshotTour =>
+  async (context, screenshotter) => {
+    const page = await context.newPage();
+    const photograph = async (name: string) => {
+      await screenshotter.on('small-phone', page, `live-desk-${seats}-${name}`);
+      await screenshotter.on('laptop', page, `live-desk-${seats}-${name}`);
+    };
+    await startWithBots(page, seats, { protocol: 'pbft', profile: 'lecture' });
+    await pressInRoomMenu(page, 'Allow stopping the clocks');
+    await openDesk(page);
+    await photograph('empty');
+    await writeKey(page, 'lunch', 'pizza');
+    await press(page.getByRole('button', { name: /^Stop at/ }));
+    await photograph('stop-at');
+    await press(buttonNamed(page, 'Done'));
+    await stopAt(page, 'outgoing PRE-PREPARE');
+    await sendCommand(page, 'put lunch = soup');
+    await press(buttonNamed(page, 'Back to the list'));
+    await photograph('list');
+    await press(page.getByRole('list', { name: 'Held' }).getByRole('button').first());
+    await wordFieldOn(page).fill('sushi');
+    await photograph('edit');
+    await press(sendButtonOn(page));
+    await reactionsOn(page).getByText('you were convicted').waitFor();
+    await photograph('reactions');
+    await screenshotter.on('sideways', page, `live-desk-${seats}-reactions`);
+    await screenshotter.on('window', page, `live-desk-${seats}-reactions`);
+  };
+
 /** The unchanged first skeleton does nothing, so the room names it. */
 const unfinishedFile: ScreenshotTour = async (context, screenshotter) => {
   const page = await context.newPage();
@@ -189,6 +221,8 @@ export const roomTours = {
   'raft-room': raftRoom,
   'pbft-room': pbftRoom,
   demo,
+  'desk-4': deskWith(4),
+  'desk-13': deskWith(13),
   'unfinished-file': unfinishedFile,
   partition,
   'lesson-room': lessonRoom,

@@ -35,8 +35,8 @@ function replaceLiveTexts(): void {
     [/\b\d+(\.\d+)?(?=\s(ms|s)\b)/g, '0'],
     [/\b\d+(:\d\d)+(\.\d+)?\b/g, '0:00'],
     [/\b(?=[a-f]*\d)[0-9a-f]{4,}\b/g, '0000'],
-    // A room's code, but not a message such as COMMIT within a sentence.
-    [/(?<=^|\/)[0-9A-Z]{6}$/g, 'ABCDEF'],
+    // A room's code, but not a message such as COMMIT.
+    [/(?<=^|\/)(?!COMMIT|STABLE|STATUS)[0-9A-Z]{6}$/g, 'ABCDEF'],
   ];
   const replace = (): void => {
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);

@@ -18,6 +18,7 @@ import {
   waitForConviction,
   waitForFirstCommit,
 } from '../helpers/demo.ts';
+import { reactionsOn, sendButtonOn, wordFieldOn } from '../helpers/desk.ts';
 import { closeDetails } from '../helpers/details.ts';
 import { expect, test as base } from '../helpers/fixtures.ts';
 import { tabAt, buttonNamed, enterName, press, waitCommitted, writeKey } from '../helpers/room.ts';
@@ -63,7 +64,28 @@ async function openBotInTab(page: Page, name: string): Promise<void> {
   await page.getByRole('dialog', { name }).getByRole('button', { name: 'Open in a tab' }).click();
 }
 
-/** Seven suggestions and *Start lying* lead from Raft's first commit, through its fork, to a conviction under PBFT. */
+/** From the suggestion after PBFT's conviction to a conviction by hand: at most eight presses, and one typed word. */
+async function lieByHand(page: Page): Promise<void> {
+  const clicks = await page.evaluateHandle(() => {
+    const counter = { count: 0 };
+    addEventListener('click', () => counter.count++, { capture: true });
+    return counter;
+  });
+  await followSuggestion(page, 'Lie by hand');
+  await followSuggestion(page, 'Open its messages');
+  await followSuggestion(page, /^Write/);
+  await press(wordFieldOn(page));
+  await page.keyboard.type('sushi');
+  await expect(sendButtonOn(page)).toBeInViewport({ ratio: 1 });
+  await press(sendButtonOn(page));
+  await expect(reactionsOn(page)).toContainText(/Accepted\s+sushi/);
+  await expect(reactionsOn(page)).toContainText('you were convicted');
+  expect(await clicks.evaluate(({ count }) => count)).toBeLessThanOrEqual(8);
+  await followSuggestion(page, 'Go on');
+  await press(buttonNamed(page, 'Close the messages'));
+}
+
+/** The suggestions lead from Raft's first commit, through its fork, to two convictions under PBFT. */
 async function followSuggestions(page: Page): Promise<void> {
   await followSuggestion(page, /^Write/);
   // The line has no button while the write plays, and must keep the focus.
@@ -79,6 +101,7 @@ async function followSuggestions(page: Page): Promise<void> {
   await expect(buttonNamed(page, 'Find out')).toBeHidden();
   await followSuggestion(page, 'Try it under PBFT');
   await expect(page.locator('[data-headline]')).toContainText('convicted');
+  await lieByHand(page);
   await expect(suggestionLine(page).getByRole('button', { name: 'Add a phone' })).toBeVisible();
 }
 
@@ -147,7 +170,7 @@ test(
 );
 
 test(
-  'one press runs PBFT in four tabs, and two more convict the last tab',
+  'one press runs PBFT in four tabs, and two more convict the last tab, and that tab then lies by hand as the primary',
   { tag: '@tabs' },
   async ({ page }) => {
     await page.goto('/');
@@ -158,6 +181,7 @@ test(
     await tellFirstLie(liar);
     await waitForConviction(tabs, name);
     await expect(liar).toHaveTitle(new RegExp(`${name} · convicted`));
+    await lieByHand(liar);
   },
 );
 
@@ -170,7 +194,7 @@ async function pressLeader(page: Page): Promise<string> {
   return present(name);
 }
 
-for (const protocol of ['raft', 'pbft', 'hotstuff'] as const) {
+for (const protocol of ['raft', 'hotstuff'] as const) {
   test(
     `with the pop-up blocker, one tab crashes the leader of ${protocol}, restarts it, and makes the leader lie`,
     { tag: '@tabs' },

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { controlButton, healMyLinks, myReplicaPanel } from '../helpers/controls.ts';
 import { openDetails } from '../helpers/details.ts';
+import { openDesk } from '../helpers/desk.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   pressInMoreFaults,
@@ -14,13 +15,17 @@ import {
 import { startWithBots } from '../helpers/bots.ts';
 import { eventList, expectNodeStatus, readMemberId, quorumLine } from '../helpers/screen.ts';
 
-/** The longest timer in the replica's worker, in true ms. A worker tells its timers only while it is frozen. */
+/** What is left of the longest timer in the replica's worker, in true ms. Its desk tells that while it is frozen. */
 async function longestTimerMs(page: Page): Promise<number> {
   const freeze = (isFrozen: boolean) =>
-    page.evaluate((on) => globalThis.synod.screen?.session.run?.setFrozen(on), isFrozen);
+    page.evaluate(
+      (on) => globalThis.synod.screen?.session.run?.setTime(on ? 'frozen' : 'running'),
+      isFrozen,
+    );
+  await openDesk(page);
   await freeze(true);
   const longest = await page.waitForFunction(
-    () => globalThis.synod.screen?.session.run?.waiting?.timers.at(-1)?.ticks,
+    () => globalThis.synod.screen?.view?.desk?.desk?.timers.at(-1)?.leftTicks,
     null,
     { polling: 50 },
   );

@@ -54,7 +54,7 @@ test('a row names its receivers, or those for which it is still held', () => {
   expect(textOf({})).toEqual({
     title: 'PreVote',
     peers: 'to all',
-    fields: 'term 3, preVote true',
+    fields: 'term 3, digest abababab, preVote true',
     marks: [],
   });
   expect(textOf({ peers: peers.slice(1) }).peers).toBe('to 3 replicas');

@@ -284,7 +284,7 @@
     }
 
     .message {
-      padding-block: var(--s1);
+      padding-top: 0;
       border-radius: 0;
     }
   }

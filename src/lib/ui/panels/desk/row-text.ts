@@ -33,11 +33,12 @@ function peersText(row: RowView, { view, nameOf }: RowWording): string {
   return `to ${isToAll ? 'all' : names}`;
 }
 
-/** Leaves out what the row's chip shows already, and digests, which tell a reader nothing here. */
-function shortFields({ description }: RowView): string {
+/** The numbers and flags. A digest stands only in place of an unknown word, so that two votes can be told apart. */
+function shortFields({ description, carries }: RowView): string {
   if (description.type !== 'message') return descriptionText(description);
   const fields = description.fields.filter(
-    ({ value }) => value.type === 'number' || value.type === 'boolean',
+    ({ value }) =>
+      value.type === 'number' || value.type === 'boolean' || (value.type === 'digest' && !carries),
   );
   return descriptionText({ ...description, fields });
 }

@@ -227,6 +227,10 @@
       display: none;
     }
 
+    .with-desk .dock {
+      padding-top: var(--s1);
+    }
+
     /* The desk's title names the replica too. */
     .with-desk .dock :global(.mine .head:not(:has(button, [role='status'] *))) {
       display: none;

@@ -184,6 +184,10 @@
     .small-stage {
       grid-template-rows: fit-content(24dvh) max(100px, 70dvh - 350px) auto;
     }
+
+    .small-stage .head :global(.headline) {
+      height: 3.5rem;
+    }
   }
 
   /* A phone in landscape mode has little height, so give the ring all of it and put the rest on its left. */
@@ -202,6 +206,15 @@
       --headline-height: 5.5rem;
 
       padding: var(--s1) 0 0 var(--s2);
+    }
+
+    /* Beside the desk, the stage is too narrow for two columns. */
+    .small-stage:not(.timed) {
+      grid-template: 'head' fit-content(45%) 'middle' minmax(0, 1fr) / minmax(0, 1fr);
+    }
+
+    .small-stage .head {
+      --headline-height: 3rem;
     }
 
     .corner {

@@ -25,7 +25,7 @@ test('a primary sends two words by hand and is convicted, and the link shows the
   }
   await press(buttonNamed(page, 'Sign and send'));
   await expect(reactions(page)).toContainText(/Ida.*Accepted.*PREPARE/s);
-  await expect(page.getByRole('button', { name: /^Ana,.*convicted/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Ana\b.*, convicted/ })).toBeVisible();
   // Playback pauses by itself, so that the open message stays in the list.
   await expect(page.getByText('Time stands still while a message is open')).toBeVisible();
   await expect(page.getByRole('textbox', { name: 'Your word' })).toHaveValue('ramen');
@@ -38,7 +38,7 @@ test('a primary sends two words by hand and is convicted, and the link shows the
   const stranger = await browser.newContext();
   const other = await stranger.newPage();
   await other.goto(link);
-  await expect(other.getByRole('button', { name: /^Ana,.*convicted/ })).toBeVisible();
+  await expect(other.getByRole('button', { name: /^Ana\b.*, convicted/ })).toBeVisible();
   await press(other.getByRole('button', { name: /PRE-PREPARE.*ramen/s }).first());
   await expect(reactions(other)).toHaveText(said, { useInnerText: true });
   await expect(other.getByText('plays the script differently')).toBeHidden();

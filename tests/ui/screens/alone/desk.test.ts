@@ -108,7 +108,8 @@ test('an open message stays in the list, and playback goes on when it is closed'
 test('the desk shows a past moment; an act there begins a branch, whose result plays although it was paused', async () => {
   await startPlaying();
   await holdProposal();
-  const [{ id }, heldAt] = [proposal(), cluster.timeTravel.position];
+  const { id } = proposal();
+  const heldAt = cluster.timeTravel.position;
   await sendBoth(id, 'sushi');
   wait(5);
   cluster.timeTravel.show(heldAt);

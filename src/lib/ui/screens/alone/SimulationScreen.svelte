@@ -38,6 +38,7 @@
   setTimeTravel(() => timeTravel);
 
   const inspector = new InspectorState();
+  const isLogOpen = $derived(inspector.isOpen && inspector.tab === 'Log');
   // Open the log and the time bar for a scenario, because its captions refer to logs and to earlier moments.
   onMount(() => {
     if (cluster.version.stops.length === 0 || cluster.isByHand) return;
@@ -164,7 +165,7 @@
     />
   {/snippet}
   {#snippet ring()}
-    <RingAndLogs seats={cluster.isByHand && !inspector.isOpen ? machines : null}>
+    <RingAndLogs seats={cluster.isByHand && !isLogOpen ? machines : null}>
       <Ring
         {picture}
         onOpen={(seat) => layout.inspectSeat(seat)}

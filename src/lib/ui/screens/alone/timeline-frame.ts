@@ -139,7 +139,8 @@ export function desksAfter(
   machines: readonly SimulatedMachine[],
 ): TimelineFrame['desks'] {
   const desks = machines.map(({ desk }, i) => {
-    const [old, state] = [before?.[i], desk?.state];
+    const old = before?.[i];
+    const state = desk?.state;
     if (!old || !state) return state ?? null;
     const keys = Object.keys(state) as (keyof DeskState)[];
     return keys.every((key) => state[key] === old[key]) ? old : state;

@@ -44,7 +44,7 @@
   }
 
   [data-control='More'] {
-    flex-grow: 1.15;
+    flex-grow: 1.2;
   }
 
   @media (--very-narrow) {

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { flushSync, untrack, type Snippet } from 'svelte';
   import type { FaultAction } from '#runtime/controls/actions.ts';
+  import Note from '#ui/base/kit/Note.svelte';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import Headline from '#ui/cluster/headline/Headline.svelte';
   import { setLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
@@ -104,11 +105,13 @@
   /** The desk opens when time is handed over, and closes when that ends. A press overrides that. */
   let wantsDesk = $derived(isByHand);
   const isDeskOpen = $derived(wantsDesk && (docked !== null || view.replica !== null));
+  const { watchDesk } = $derived(actions);
   $effect(() => {
     if (!isDeskOpen) return;
-    const { watchDesk } = untrack(() => actions);
-    untrack(() => watchDesk({ opened: null }));
-    return () => watchDesk(null);
+    // The function changes when the tab shows another member's screen.
+    const watch = watchDesk;
+    untrack(() => watch({ opened: null }));
+    return () => watch(null);
   });
 
   function closeDesk() {
@@ -179,6 +182,15 @@
         {suggestion}
         actions={suggestionActions}
         onClose={() => actions.setSuggestionsClosed(true)}
+      />
+    {/if}
+    {#if isByHand && !past && !view.replica && view.commands.some(({ state }) => state === 'waiting')}
+      <Note
+        text="Your command has no answer, and your client’s timer stands still."
+        label="Your client"
+        icon="clock"
+        tone="ok"
+        action={{ label: 'Send it again', onPress: () => actions.actAtDesk({ type: 'retry' }) }}
       />
     {/if}
     <RoomNotices

@@ -74,7 +74,7 @@ test('half of the seeds run Raft, PBFT and HotStuff, and the others the rest of 
 });
 
 test('the seeds draw every act', () => {
-  const drawn = Array.from({ length: 300 }, (_, seed) => {
+  const drawn = Array.from({ length: 1_000 }, (_, seed) => {
     const steps = fuzzStepsOfSeed(seed, seedHasScript(seed) ? scriptSetupOfSeed(seed, 3) : null);
     return Array.from({ length: 16 }, () => steps.next().value.act);
   });

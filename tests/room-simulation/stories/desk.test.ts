@@ -44,7 +44,6 @@ import {
   expectWithin,
   inOrderedRoom,
   inRoom,
-  plainDevices,
   waitFor,
 } from './helpers/story.ts';
 

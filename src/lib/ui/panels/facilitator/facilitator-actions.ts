@@ -99,6 +99,20 @@ export interface FacilitatorActions
   endPairing(): void;
 }
 
+type TimeActions = Pick<
+  FacilitatorActions,
+  'freeze' | 'playByHand' | 'allowClockStops' | 'startClocks'
+>;
+
+function timeActionsOf({ facilitator }: JoinedRoom): TimeActions {
+  return {
+    freeze: (frozen) => facilitator.freeze(frozen),
+    playByHand: () => facilitator.playByHand(),
+    allowClockStops: (allowed) => facilitator.allowClockStops(allowed),
+    startClocks: () => facilitator.startClocks(),
+  };
+}
+
 /**
  * Creates the facilitator's actions for a room.
  * @param onProblem shows an error message to the user; an empty string clears it
@@ -145,10 +159,7 @@ export function facilitatorActionsOf(
     turnSwitch: (name, on) => beforeStart(facilitator.turnSwitch(name, on)),
     chooseProfile: (profile) => beforeStart(facilitator.setProfile(profile)),
     ...groupActionsOf(handle),
-    freeze: (frozen) => facilitator.freeze(frozen),
-    playByHand: () => facilitator.playByHand(),
-    allowClockStops: (allowed) => facilitator.allowClockStops(allowed),
-    startClocks: () => facilitator.startClocks(),
+    ...timeActionsOf(handle),
     partition: (sides) => facilitator.partition(sides),
     healAll: () => facilitator.healAll(),
     dropRemovedSeats: () => starter.dropRemovedSeats(),

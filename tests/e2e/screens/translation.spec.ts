@@ -55,7 +55,7 @@ const visits: readonly (readonly [string, ...RegExp[]])[] = [
   ['explore'],
   ['generals', /^I retreat/, /^Four$/, /^Three, signed$/],
   ['network', /^Ben: tea/, /^Ana: tea/],
-  ['scenarios/raft/figure-8-by-hand', /Stand for election/, /^Deliver all/],
+  ['scenarios/raft/figure-8-by-hand', /^Stand for election/, /^Deliver all/],
   ['nowhere'],
 ];
 

@@ -51,38 +51,42 @@
     <span class="ellipsis"><Text value={names === '' ? 'Stop at…' : `Stop at ${names}`} /></span>
     <Icon name="down" size={16} />
   </button>
-  {#if isOpen}
-    <div {@attach lightDismiss(close)} class="popover small" role="group" aria-label="Stop at">
-      <div class="title row spread">
-        <p>The desk holds the next messages of these kinds.</p>
-        <button class="compact" type="button" onclick={() => close('inside')}>Done</button>
-      </div>
-      <table class="ruled">
-        <thead>
-          <tr><th>Kind</th><th>Outgoing</th><th>Incoming</th></tr>
-        </thead>
-        <tbody>
-          {#each stopKindsOf(protocolNamed(room.screen.name), desk) as kind (kind)}
-            <tr>
-              <th scope="row" translate="no">{kind}</th>
-              {#each directions as { direction, word } (direction)}
-                <td>
-                  <label class="checkable">
-                    <input
-                      type="checkbox"
-                      aria-label="{word} {kind}"
-                      checked={chosen.some((one) => isSameKind(one, { direction, kind }))}
-                      onchange={() => toggle({ direction, kind })}
-                    />
-                  </label>
-                </td>
-              {/each}
-            </tr>
-          {/each}
-        </tbody>
-      </table>
+  <div
+    {@attach isOpen && lightDismiss(close)}
+    hidden={!isOpen}
+    class="popover small"
+    role="group"
+    aria-label="Stop at"
+  >
+    <div class="title row spread">
+      <p>The desk holds the next messages of these kinds.</p>
+      <button class="compact" type="button" onclick={() => close('inside')}>Done</button>
     </div>
-  {/if}
+    <table class="ruled">
+      <thead>
+        <tr><th>Kind</th><th>Outgoing</th><th>Incoming</th></tr>
+      </thead>
+      <tbody>
+        {#each stopKindsOf(protocolNamed(room.screen.name), desk) as kind (kind)}
+          <tr>
+            <th scope="row" translate="no">{kind}</th>
+            {#each directions as { direction, word } (direction)}
+              <td>
+                <label class="checkable">
+                  <input
+                    type="checkbox"
+                    aria-label="{word} {kind}"
+                    checked={chosen.some((one) => isSameKind(one, { direction, kind }))}
+                    onchange={() => toggle({ direction, kind })}
+                  />
+                </label>
+              </td>
+            {/each}
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  </div>
 </div>
 
 <style>

@@ -2,7 +2,7 @@
 import type * as v from 'valibot';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { DeskCommand, DeskView, DeskWatch } from '#runtime/tab/desk-view.ts';
-import type { RoomTime } from '#runtime/tab/worker-messages.ts';
+import type { TimeMode } from '#runtime/tab/worker-messages.ts';
 
 export interface DeskPanelView {
   /** The replica whose desk this is. */
@@ -20,7 +20,7 @@ export interface DeskPanelView {
   readonly editBlocker: string | null;
   /** Whether a held message stops all clocks. */
   readonly mayStopClocks: boolean;
-  readonly time: RoomTime;
+  readonly time: TimeMode;
   /** Whether the person may deliver waiting messages and let timers expire now. */
   readonly mayStep: boolean;
   /** Whether the replica's client has commands without an answer. */

@@ -8,9 +8,7 @@ import { on } from 'svelte/events';
  */
 export const keepFocus: Attachment<HTMLElement> = (frame) => {
   let path: readonly EventTarget[] = [];
-  const stopListening = on(document, 'focusin', (event) => {
-    path = frame.contains(event.target as Node) ? event.composedPath() : [];
-  });
+  const stopListening = on(frame, 'focusin', (event) => (path = event.composedPath()));
   const observer = new MutationObserver(() => {
     const [focused, ...ancestors] = path.filter((one) => one instanceof HTMLElement);
     if (!focused || focused.isConnected || document.activeElement !== document.body) return;

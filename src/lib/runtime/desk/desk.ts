@@ -19,10 +19,10 @@ import { isPromise, type MaybePromise, type Signer } from '#runtime/host/crypto/
 import { envelopePart } from '#runtime/host/envelope-part.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
 import type { ReplicaHost } from '#runtime/host/host.ts';
-import type { Receipt } from '#runtime/host/receipts.ts';
+import type { MessageReceipt } from '#runtime/host/receipts.ts';
 import { prepareLieForSigning } from '#runtime/lie/messages.ts';
 import { editMessage, requestForWord, type Editor } from './edit.ts';
-import { MessageList, unionOf, type DeskRow, type DeskRows } from './message-list.ts';
+import { MessageList, joined, type DeskRow, type DeskRows } from './message-list.ts';
 
 /** The desk remembers this many of the messages that a person has sent, counted per receiver. */
 export const deliveriesMax = 128;
@@ -36,7 +36,7 @@ export interface Delivery {
   readonly sentId: string;
   readonly to: ReplicaId;
   /** `null` until the receiver has said what it did. */
-  readonly receipt: Receipt | null;
+  readonly receipt: MessageReceipt | null;
 }
 
 /** What happened to one message at a desk, for everybody's list of events. */
@@ -155,7 +155,7 @@ export class Desk {
   }
 
   /** Takes the first receipt of each receiver for a message that it was sent. Any other is ignored. */
-  onReceipt(from: ReplicaId, receipt: Receipt): void {
+  onReceipt(from: ReplicaId, receipt: MessageReceipt): void {
     const { protocol, onChange } = this.#context;
     const place = this.#deliveries.findIndex(
       (one) => one.number === receipt.id && one.to === from && !one.receipt,
@@ -222,7 +222,7 @@ export class Desk {
     const { direction, kind } = row;
     if (!this.#stopAt.some((one) => one.direction === direction && one.kind === kind)) return false;
     if (this.#list.hasRoomToHold(row)) {
-      this.#list.put({ ...row, heldFor: unionOf(row.heldFor, peers) });
+      this.#list.put({ ...row, heldFor: joined(row.heldFor, peers) });
       if (row.heldFor.length === 0) this.#report('hold', row, peers);
     } else this.#lost++;
     this.#context.onChange();
@@ -241,8 +241,8 @@ export class Desk {
     };
     if (fresh.length < to.length) return false;
     if (!editMessage(row.message, edit.changes, this.#context, requestIn(edit)).ok) return false;
-    const served = unionOf(prepared.served, fresh);
-    const isDone = without(unionOf(prepared.original, prepared.edited), served).length === 0;
+    const served = joined(prepared.served, fresh);
+    const isDone = without(joined(prepared.original, prepared.edited), served).length === 0;
     this.#prepared = isDone ? null : { ...prepared, served };
     this.#list.put(row);
     this.#sendEdit(row, edit);
@@ -279,8 +279,7 @@ export class Desk {
     const signed = drafts.map(
       (draft): MaybePromise<ClientRequest> => signer?.signRequest(draft) ?? draft,
     );
-    const others = (peers: readonly ReplicaId[]): ReplicaId[] =>
-      without(unionOf(peers, []), [self]);
+    const others = (peers: readonly ReplicaId[]): ReplicaId[] => without(joined(peers, []), [self]);
     afterSigning(signed, (all) => {
       const requests = new Map(all.map((request, i) => [words[i] as string, request]));
       const row = this.#rowOf(edit.id);
@@ -304,7 +303,7 @@ export class Desk {
       const { original, edited } = edit;
       const sends = [...send(original, row.message), ...send(edited, message)];
       if (sends.length === 0) return;
-      const receivers = unionOf(original, edited);
+      const receivers = joined(original, edited);
       const lie = this.#lieOf(row, edit, unsigned);
       if (lie) this.#context.onLie(lie);
       this.#report(lie ? 'edit' : 'deliver', { ...row, direction: 'out' }, receivers);
@@ -332,11 +331,11 @@ export class Desk {
     const { original, edited } = edit;
     const honestTo = row.direction === 'out' ? row.peers : [];
     const isChanged = edited.length > 0 && !isSame(unsigned, row.message);
-    if (!isChanged && without(unionOf(original, edited), honestTo).length === 0) return null;
+    if (!isChanged && without(joined(original, edited), honestTo).length === 0) return null;
     // Screens take a statement without a signature for the liar's own.
     const first = prepareLieForSigning(row.message, null, this.#context.self);
     return {
-      withheldEffects: send(among(honestTo, unionOf(original, edited)), first).filter(isSend),
+      withheldEffects: send(among(honestTo, joined(original, edited)), first).filter(isSend),
       addedEffects: [...send(original, first), ...send(edited, unsigned)].filter(isSend),
       received: [],
       substituted: [],

@@ -64,8 +64,8 @@ export function editMessage(
       changes.reduce((whole, change) => withChange(whole, change.path, change, requestOf), message),
     );
     validateLieMessage(changed, editor.protocol, 'This');
-    const before = contentOf(message, editor)?.digest;
-    const after = contentOf(changed, editor)?.digest;
+    const before = digestedContentOf(message, editor)?.digest;
+    const after = digestedContentOf(changed, editor)?.digest;
     const edited = before && after ? withDigest(changed, before, after) : changed;
     return { ok: true, value: withNewShares(prepareLieForSigning(edited, message, editor.self)) };
   } catch (error) {
@@ -75,7 +75,7 @@ export function editMessage(
 }
 
 /** The requests that a valid `message` proposes, and their digest; `null` if it has none, or the protocol no digests. */
-export function contentOf(
+export function digestedContentOf(
   message: unknown,
   { protocol, voters }: Omit<Editor, 'self'>,
 ): { readonly digest: string; readonly requests: readonly ClientRequest[] } | null {

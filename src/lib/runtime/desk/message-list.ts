@@ -64,7 +64,7 @@ const shelfOf = ({ heldFor, isRoutine }: DeskRow): Shelf =>
 const charactersIn = (rows: readonly DeskRow[]): number =>
   rows.reduce((sum, { characters }) => sum + characters, 0);
 
-export const unionOf = <T>(a: readonly T[], b: readonly T[]): T[] => [...new Set([...a, ...b])];
+export const joined = <T>(a: readonly T[], b: readonly T[]): T[] => [...new Set([...a, ...b])];
 
 export class MessageList {
   rows: DeskRows = { held: [], recent: [], routine: [] };
@@ -117,7 +117,7 @@ export class MessageList {
       id,
       message,
       characters: json.length,
-      peers: known ? unionOf(known.peers, peers) : peers,
+      peers: known ? joined(known.peers, peers) : peers,
       heldFor: known?.heldFor ?? [],
       count: (known?.count ?? 0) + (isRepeat ? 1 : 0),
       mark: known?.mark === 'edited' ? 'edited' : null,

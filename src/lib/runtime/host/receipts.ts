@@ -42,7 +42,7 @@ export const receiptSchema = v.strictObject({
   /** Whether it wrote to its disk, or its summary changed. */
   isChanged: v.boolean(),
 });
-export type Receipt = Readonly<v.InferOutput<typeof receiptSchema>>;
+export type MessageReceipt = Readonly<v.InferOutput<typeof receiptSchema>>;
 
 export interface ReceiptContext {
   readonly self: MemberId;
@@ -53,7 +53,7 @@ export interface ReceiptContext {
   readonly state: Readonly<unknown>;
   /** The true time in ms, which goes on while the replica's clock is stopped. */
   readonly now: () => number;
-  readonly send: (to: MemberId, receipt: Receipt) => void;
+  readonly send: (to: MemberId, receipt: MessageReceipt) => void;
 }
 
 export class ReceiptWriter {

@@ -14,7 +14,7 @@ import {
 import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
-import type { RoomTime } from '#runtime/tab/worker-messages.ts';
+import type { TimeMode } from '#runtime/tab/worker-messages.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { periodicCheckSlackMs, type Clock } from '#runtime/platform/clock.ts';
 import {
@@ -363,7 +363,7 @@ export class RoomSession implements RoomHandle {
     return this.moderation.nameOf(member);
   }
 
-  get time(): RoomTime {
+  get time(): TimeMode {
     if (this.freeze.frozen) return 'frozen';
     return this.clockStop.holders.length > 0 ? 'stopped' : 'running';
   }

@@ -14,7 +14,7 @@ import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import { FaultyStorage } from '#runtime/host/faulty-storage.ts';
 import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
-import { ReceiptWriter, type Receipt, type ReceiptContext } from '#runtime/host/receipts.ts';
+import { ReceiptWriter, type MessageReceipt, type ReceiptContext } from '#runtime/host/receipts.ts';
 import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
 import { recordsInKeyOrder } from '#runtime/host/storage.ts';
 import type { RunningTimer } from '#runtime/host/timers.ts';
@@ -44,7 +44,7 @@ export interface SimulatedMachineContext {
   /** Creates a new replica with `service`. */
   readonly create: (service: Service) => Replica<unknown, unknown, unknown>;
   readonly protocol: ReceiptContext['protocol'];
-  readonly sendReceipt: (to: ReplicaId, receipt: Receipt) => void;
+  readonly sendReceipt: (to: ReplicaId, receipt: MessageReceipt) => void;
   readonly send: (outgoing: OutgoingMessages<unknown>) => void;
   readonly trace: ((event: TraceEvent<unknown, unknown>) => void) | null;
   /** The machine's signing and verifying tools; `null` in a protocol without signatures. */

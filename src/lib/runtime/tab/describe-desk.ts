@@ -4,7 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import type { DeskState } from '#runtime/desk/desk.ts';
-import { contentOf, type Editor } from '#runtime/desk/edit.ts';
+import { digestedContentOf, type Editor } from '#runtime/desk/edit.ts';
 import { classifyMessage, type DeskRow } from '#runtime/desk/message-list.ts';
 import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 import type { ReplicaInput } from '#runtime/host/environment.ts';
@@ -31,7 +31,7 @@ export interface DeskScene extends Pick<DeskView, 'timers' | 'waitingOmitted'> {
 interface MessageFacts extends Pick<RowView, 'summary' | 'description' | 'carries'> {
   /** Whether it fits the protocol's schema. A lie from the menu may send one that does not. */
   readonly isValid: boolean;
-  readonly content: ReturnType<typeof contentOf>;
+  readonly content: ReturnType<typeof digestedContentOf>;
   /** The digest in its outermost statement. */
   readonly digest: string | undefined;
 }
@@ -51,7 +51,7 @@ function factsOf(message: unknown, editor: Editor): MessageFacts {
     summary: safeMessageSummary(protocol, message),
     description: describeMessage(valid, protocol.instances),
     carries: payloadSummaryOf(valid, protocol.instances),
-    content: isValid ? contentOf(message, editor) : null,
+    content: isValid ? digestedContentOf(message, editor) : null,
     digest: Object.values(body).find((value): value is string => v.is(digestSchema, value)),
   };
   factsByMessage.set(message as object, facts);
@@ -97,6 +97,7 @@ export function describeDesk(state: DeskState, scene: DeskScene, editor: Editor)
   const open = sent.find(({ id }) => id === scene.opened);
   return {
     ...rest,
+    deliveries: rest.deliveries as DeskView['deliveries'],
     rows: [
       ...waiting.map((input) => waitingRow(input, editor, describe)),
       ...listed.map((row) => ({

@@ -41,7 +41,7 @@ import type { ThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
 import type { ClientLoadOptions } from './client/load.ts';
 import type { DeskView, DeskWatch } from './desk-view.ts';
 import type { DeskDeed } from '#runtime/desk/desk.ts';
-import type { Receipt } from '#runtime/host/receipts.ts';
+import type { MessageReceipt } from '#runtime/host/receipts.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { InitialRights } from '#protocols/shared/contract/service/rights.ts';
 
@@ -79,7 +79,7 @@ interface DeviceChange {
 }
 
 /** In a `stopped` room the clocks stand still, and messages travel. In a `frozen` one, messages wait too. */
-export type RoomTime = 'running' | 'stopped' | 'frozen';
+export type TimeMode = 'running' | 'stopped' | 'frozen';
 
 export type ToReplicaWorker =
   | {
@@ -96,7 +96,7 @@ export type ToReplicaWorker =
       readonly incarnation: number;
       /** The source of the student's file that the replica runs; `null` under a built-in protocol. */
       readonly source: string | null;
-      readonly time: RoomTime;
+      readonly time: TimeMode;
       readonly device: DeviceSettings;
     }
   | DeviceChange
@@ -108,12 +108,12 @@ export type ToReplicaWorker =
   /** A direct connection to the client worker of the same tab. */
   | { readonly type: 'client'; readonly port: MessagePort }
   | { readonly type: 'pause' | 'wake' | 'stopRecording' }
-  | { readonly type: 'time'; readonly time: RoomTime }
+  | { readonly type: 'time'; readonly time: TimeMode }
   /** A screen shows the message desk, or none does any longer. */
   | { readonly type: 'watchDesk'; readonly watch: DeskWatch | null }
   | { readonly type: 'desk'; readonly command: Exclude<RoomDeskCommand, { type: 'retry' }> }
   /** Another replica says what it did with a message from this desk. */
-  | { readonly type: 'receipt'; readonly from: MemberId; readonly receipt: Receipt }
+  | { readonly type: 'receipt'; readonly from: MemberId; readonly receipt: MessageReceipt }
   /** An instruction from the replica's user. */
   | { readonly type: 'operate'; readonly operation: OperatorRequest }
   /** Sets the replica's lies from now on. An empty list makes it honest; earlier lies are not undone. */
@@ -221,7 +221,7 @@ export type FromReplicaWorker =
   | { readonly type: 'desk'; readonly view: DeskView }
   | { readonly type: 'deed'; readonly deed: DeskDeed }
   /** Asks the page to send `receipt` to the replica `to`. */
-  | { readonly type: 'receipt'; readonly to: MemberId; readonly receipt: Receipt }
+  | { readonly type: 'receipt'; readonly to: MemberId; readonly receipt: MessageReceipt }
   /**
    * The writes that a lying disk holds only in memory, sent at each change. The first report precedes any message that
    * depends on such a write.

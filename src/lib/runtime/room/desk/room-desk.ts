@@ -8,7 +8,7 @@ import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { RoomDeskCommand } from '#runtime/controls/actions.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
 import type { DeskDeed } from '#runtime/desk/desk.ts';
-import { receiptLimits, type Receipt } from '#runtime/host/receipts.ts';
+import { receiptLimits, type MessageReceipt } from '#runtime/host/receipts.ts';
 import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import type { DeskView, DeskWatch } from '#runtime/tab/desk-view.ts';
 import type { EpochEvent } from '../epoch/epoch-run.ts';
@@ -174,7 +174,7 @@ export class RoomDesk {
   }
 
   /** The worker limits receipts as their messages arrive. After a freeze or a pause, many are due at once. */
-  #sendReceipt(to: MemberId, whole: Receipt): void {
+  #sendReceipt(to: MemberId, whole: MessageReceipt): void {
     const { run, mesh, router, clock } = this.#session;
     if (!run?.seated || isLinkCut(mesh.faultOf(to), 'out')) return;
     const { periodMs, perPeriodMax } = receiptLimits;

@@ -24,7 +24,7 @@ import type { DeskWatch } from '#runtime/tab/desk-view.ts';
 import type {
   EpochConfig,
   ClientLoadReport,
-  RoomTime,
+  TimeMode,
   WaitingCounts,
 } from '#runtime/tab/worker-messages.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
@@ -94,7 +94,7 @@ export class EpochRun {
   #loadBase: BaseLoader | null = null;
   #base: StoreSnapshot | null = null;
   readonly #codeRestarts = { replica: 0, client: 0 };
-  #time: RoomTime = 'running';
+  #time: TimeMode = 'running';
   #deskWatch: DeskWatch | null = null;
   #device = faultlessDevice;
   #watched: readonly string[] = [];
@@ -213,7 +213,7 @@ export class EpochRun {
     return this.#client.history(first);
   }
 
-  setTime(time: RoomTime): void {
+  setTime(time: TimeMode): void {
     if (time === this.#time) return;
     this.#time = time;
     this.machine?.setTime(time);

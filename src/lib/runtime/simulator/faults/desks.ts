@@ -6,7 +6,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { clocksStoppedMsMax } from '#runtime/controls/actions.ts';
 import { Desk } from '#runtime/desk/desk.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
-import type { Receipt } from '#runtime/host/receipts.ts';
+import type { MessageReceipt } from '#runtime/host/receipts.ts';
 import type { DeskPorts } from '../machine.ts';
 import type { Simulation } from '../simulation.ts';
 
@@ -48,7 +48,7 @@ export class SimulatedDesks {
   }
 
   /** A receipt takes the shortest delay of the network. It is lost only on a cut link, and no freeze holds it. */
-  sendReceipt(from: ReplicaId, to: ReplicaId, receipt: Receipt): void {
+  sendReceipt(from: ReplicaId, to: ReplicaId, receipt: MessageReceipt): void {
     const { machines, network, queue, timing } = this.#simulation;
     const [sender, receiver] = [from, to].map((id) =>
       machines.findIndex(({ self }) => self === id),

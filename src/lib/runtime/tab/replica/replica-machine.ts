@@ -10,13 +10,13 @@ import { Watchdog } from '#runtime/budget/watchdog.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import { reportMissingChunk } from '#runtime/version/missing-chunks.ts';
-import type { Receipt } from '#runtime/host/receipts.ts';
+import type { MessageReceipt } from '#runtime/host/receipts.ts';
 import type { DeskWatch } from '../desk-view.ts';
 import { FlowWindows } from '../flow-control.ts';
 import type {
   EpochConfig,
   FromReplicaWorker,
-  RoomTime,
+  TimeMode,
   WitnessedStatements,
   ToReplicaWorker,
 } from '../worker-messages.ts';
@@ -66,7 +66,7 @@ export class ReplicaMachine {
   readonly #watchdog: Watchdog;
   #source: string | null = null;
   #windows = new FlowWindows();
-  #time: RoomTime = 'running';
+  #time: TimeMode = 'running';
   #deskWatch: DeskWatch | null = null;
   #device = faultlessDevice;
   #watched: readonly string[] = [];
@@ -205,7 +205,7 @@ export class ReplicaMachine {
   }
 
   /** Stops or continues the room's time for this replica, also if it starts later. */
-  setTime(time: RoomTime): void {
+  setTime(time: TimeMode): void {
     if (time === this.#time) return;
     this.#time = time;
     this.#post({ type: 'time', time });
@@ -240,7 +240,7 @@ export class ReplicaMachine {
     this.#post({ type: 'desk', command });
   }
 
-  giveReceipt(from: MemberId, receipt: Receipt): void {
+  giveReceipt(from: MemberId, receipt: MessageReceipt): void {
     this.#post({ type: 'receipt', from, receipt });
   }
 

@@ -54,7 +54,7 @@ import type { EvidencePool } from './evidence-pool.ts';
 import {
   type FromReplicaWorker,
   type ClientToReplicaMessage,
-  type RoomTime,
+  type TimeMode,
   type WaitingCounts,
   type ToReplicaWorker,
 } from '../worker-messages.ts';
@@ -128,7 +128,7 @@ export class ReplicaProcess {
   #liesLoaded: Promise<void> = Promise.resolve();
   /** The counts as last posted to the page. */
   #waiting: WaitingCounts = { waiting: null, held: 0 };
-  #time: RoomTime = 'running';
+  #time: TimeMode = 'running';
   /** The number of writes that a lying disk holds only in memory, as last posted to the page. */
   #unstoredWrites = 0;
   #reportsSteps = false;
@@ -395,7 +395,7 @@ export class ReplicaProcess {
     }
   }
 
-  #setTime({ gate, host }: Running, time: RoomTime): void {
+  #setTime({ gate, host }: Running, time: TimeMode): void {
     this.#time = time;
     if (time === 'frozen') {
       this.#receipts.hold('frozen');

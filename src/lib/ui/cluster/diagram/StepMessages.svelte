@@ -3,7 +3,7 @@
   import { protocolNamed } from '#protocols/registry.ts';
   import { messageSummarySchema } from '#protocols/shared/contract/display/summary.ts';
   import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
-  import { contentOf } from '#runtime/desk/edit.ts';
+  import { digestedContentOf } from '#runtime/desk/edit.ts';
   import { safeMessageSummary } from '#runtime/host/message-summary.ts';
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
@@ -26,7 +26,7 @@
   /** The digests of the proposals in these messages, and of those that the replica holds. */
   const digests = $derived.by((): readonly DigestMeaning[] => {
     const sent = step.messages.flatMap(({ message }) => {
-      const content = contentOf(message, source);
+      const content = digestedContentOf(message, source);
       if (!content) return [];
       const [first, ...others] = content.requests;
       if (!first) return { digest: content.digest, batch: {} };

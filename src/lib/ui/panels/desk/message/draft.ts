@@ -6,7 +6,13 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { signersInBitmap } from '#protocols/shared/kit/signatures/aggregate.ts';
-import { contentOf, isRequest, previewEdit, type Change, type Editor } from '#runtime/desk/edit.ts';
+import {
+  digestedContentOf,
+  isRequest,
+  previewEdit,
+  type Change,
+  type Editor,
+} from '#runtime/desk/edit.ts';
 import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 import type { DeskCommand, RowView } from '#runtime/tab/desk-view.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
@@ -109,7 +115,9 @@ export function previewOf(opened: OpenedMessage, draft: Draft, editor: Editor): 
       .filter((aggregate) => !before.aggregates.some((one) => isSame(one, aggregate)))
       .flatMap((aggregate) => signersInBitmap(aggregate.signers, editor.voters)),
   ];
-  const [was, is] = [opened.message, result.value].map((one) => contentOf(one, editor)?.digest);
+  const [was, is] = [opened.message, result.value].map(
+    (one) => digestedContentOf(one, editor)?.digest,
+  );
   return {
     ...unchanged,
     digest: was && is && was !== is ? { before: was, after: is } : null,

@@ -12,7 +12,7 @@ import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts'
 import type { DeskPanelActions } from '../desk-panel-view.ts';
 
 type Delivery = DeskView['deliveries'][number];
-type Receipt = NonNullable<Delivery['receipt']>;
+type MessageReceipt = NonNullable<Delivery['receipt']>;
 
 export interface Outcome {
   readonly verdict: 'accepted' | 'refused' | 'unchanged' | 'unknown';
@@ -97,7 +97,11 @@ function versionOf(
   return { text: base?.direction === 'in' ? 'your copy' : 'the edit', isVerbatim: false };
 }
 
-function outcomeOf(receipt: Receipt | null, who: ReplicaId, context: ReactionContext): Outcome {
+function outcomeOf(
+  receipt: MessageReceipt | null,
+  who: ReplicaId,
+  context: ReactionContext,
+): Outcome {
   const noReason = { rule: null, rationale: null };
   if (!receipt) return { verdict: 'unknown', text: '', ...noReason };
   if (receipt.refusal) return { verdict: 'refused', ...inputRefusals[receipt.refusal] };
@@ -129,7 +133,7 @@ function quietReasonOf(note: unknown, era: string): string[] {
   return [quietReasons[reason]?.(era) ?? `Its reason: ${reason.replaceAll('-', ' ')}.`];
 }
 
-function deedsOf({ sent, executed }: Receipt): string[] {
+function deedsOf({ sent, executed }: MessageReceipt): string[] {
   const deeds = [
     ...(executed > 0 ? [`executed ${executed === 1 ? 'a command' : `${executed} commands`}`] : []),
     ...(sent.length > 0 ? [`sent ${joinNames(sent)}`] : []),

@@ -39,8 +39,8 @@ test('a primary sends two words by hand and is convicted, and the link shows the
   const other = await stranger.newPage();
   await other.goto(link);
   await expect(other.getByRole('button', { name: /^Ana\b.*, convicted/ })).toBeVisible();
-  await press(other.getByRole('button', { name: /PRE-PREPARE.*ramen/s }).first());
-  await expect(reactions(other)).toHaveText(said, { useInnerText: true });
+  await press(other.getByRole('button', { name: /^PRE-PREPARE to all/ }).first());
+  await expect.poll(() => reactions(other).innerText()).toBe(said);
   await expect(other.getByText('plays the script differently')).toBeHidden();
   await stranger.close();
 });

@@ -6,6 +6,7 @@ import { whoseValueWinsLesson } from '#features/workshop/lessons/content/crashes
 import { present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import { Person } from '../person.ts';
+import { actAtDesk, openDesk } from './helpers/desk.ts';
 import {
   becomeWall,
   giveLecturerCommand,
@@ -172,4 +173,17 @@ test('the hall sees the paper of the printer', () =>
     expect(guestOf(guest).state.cluster?.scene?.panels).toEqual([
       { type: 'paper', pages: 0, lines: [] },
     ]);
+  }, withBots));
+
+test('the hall sees who has stopped the clocks', () =>
+  inLobby(async (room) => {
+    void room.facilitatorActions.setHall(true);
+    await startCluster(room);
+    const guest = await enterHall(room);
+    void room.facilitatorActions.allowClockStops(true);
+    await openDesk(room, room.founder);
+    const kinds = (['in', 'out'] as const).map((direction) => ({ direction, kind: 'Heartbeat' }));
+    actAtDesk(room.founder, { type: 'stopAt', kinds });
+    const headlineOn = (one: Person) => one.guest?.state.cluster?.scene?.headline;
+    await expectOnScreens(room, [guest], headlineOn, 'Ana has stopped the clocks.');
   }, withBots));

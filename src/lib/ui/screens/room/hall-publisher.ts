@@ -10,6 +10,7 @@ import {
 } from '#runtime/hall/cluster-scene.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
+import { describeClockStop } from '#ui/cluster/model/events/desk-texts.ts';
 import type { PeopleDirectory } from '#ui/cluster/model/people-context.ts';
 import { isSeatAlive, type SeatView } from '#runtime/cluster/seat-view.ts';
 import type { LostWrite, LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
@@ -17,6 +18,7 @@ import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import type { RoomView } from './room-view.ts';
 
 const everyMs = 1_000;
+const headlineCharactersMax = 200;
 
 const ignore = (): void => undefined;
 
@@ -88,6 +90,8 @@ function sceneOf(seats: readonly SeatView[], quorum: number): ClusterScene {
     alive.filter(({ summary }) => summary?.leader === id).length;
   const leader = alive.find(({ id }) => followersOf(id) >= quorum);
   const running = `${alive.length} of ${seats.length} replicas run.`;
+  const holders = seats.filter(({ stopsClocks }) => stopsClocks).map(({ name }) => name);
+  const status = leader ? `${leader.name} leads. ${running}` : running;
   const drawn = seats.length <= sceneLimits.seatsMax ? seats : [];
   return {
     ...emptyScene,
@@ -95,7 +99,10 @@ function sceneOf(seats: readonly SeatView[], quorum: number): ClusterScene {
     cuts: drawn.flatMap((one, i) =>
       drawn.flatMap((other, j) => (i < j && isCut(one, other) ? [[i, j] as const] : [])),
     ),
-    headline: leader ? `${leader.name} leads. ${running}` : running,
+    headline:
+      holders.length > 0
+        ? shorten(`${describeClockStop(holders)}.`, headlineCharactersMax)
+        : status,
   };
 }
 

@@ -1,11 +1,11 @@
 # The page and the signaling server in one image. See src/docs/hosting.md.
 
-FROM node:22-slim AS build
+FROM node:26-slim AS build
 WORKDIR /synod
 COPY . .
 RUN npm pack && npm install --global --prefix /installed ./synod-*.tgz
 
-FROM node:22-slim
+FROM node:26-slim
 COPY --from=build /installed /usr/local
 WORKDIR /synod
 

@@ -1,4 +1,4 @@
-# Proposes updates once a month. The image's tag `node:22-slim` follows the releases of Node 22 by itself.
+# Proposes updates once a month. The image's tag `node:26-slim` follows the releases of Node 26 by itself.
 version: 2
 updates:
   - package-ecosystem: npm

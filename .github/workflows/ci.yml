@@ -28,7 +28,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v7
@@ -43,7 +43,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: ['20.19', latest]
+        node: ['26.0', latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -81,7 +81,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - name: The packages of the page and the server
         run: npm audit --omit=dev --audit-level=moderate
       - name: All packages, with the tools for tests
@@ -113,7 +113,7 @@ jobs:
     runs-on: ubuntu-latest
     # The tests install Debian's browsers and servers. Ubuntu has its browsers only as snaps.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       # Chromium needs shared memory, and some tests create network namespaces.
       options: --init --shm-size=2g --privileged
     timeout-minutes: 120
@@ -140,7 +140,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: npm run lab -- search --minutes 60
 
   release:
@@ -156,7 +156,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: npm pack
       - run: gh release upload "$GITHUB_REF_NAME" synod-*.tgz --clobber --repo "$GITHUB_REPOSITORY"
         env:
@@ -180,7 +180,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - id: pages
         uses: actions/configure-pages@v6

@@ -46,17 +46,22 @@ describe('the promised versions of Node', () => {
   });
 
   test('are those that may start, and the others get a sentence', () => {
-    const versions = ['18.20.0', '20.18.3', '20.19.0', '21.7.0', '22.11.0', '22.12.0', '23.11.0'];
-    for (const version of [...versions, '24.0.0', '25.0.0', '30.1.0']) {
+    for (const version of [
+      '8.17.0',
+      '20.19.0',
+      '24.0.0',
+      '25.9.0',
+      '26.0.0',
+      '27.1.0',
+      '100.0.0',
+    ]) {
       expect(nodeVersionProblem(version) === null, version).toBe(satisfies(version, engines.node));
     }
-    expect(nodeVersionProblem('22.11.0')).toContain(
-      '22 (from 22.12), 24 or later. This is 22.11.0.',
-    );
+    expect(nodeVersionProblem('22.11.0')).toContain('Node 26 or later. This is 22.11.0.');
   });
 });
 
-// npm 11 installs from a lockfile with a conflict, but Node 20 and 22 come with npm 10, which refuses it.
+// `npm ci` installs from a lockfile with a conflict, and does not report it.
 test('the lockfile satisfies every package', () => {
   const { status, stderr } = spawnSync('npm ls --all --package-lock-only', {
     shell: true,

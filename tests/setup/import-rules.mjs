@@ -1,6 +1,6 @@
 /**
  * Defines which folder may import which, and how an import is written. Paths start at the repository's root, and have
- * forward slashes. This file is JavaScript, because Oxlint cannot load TypeScript on Node 20.
+ * forward slashes. This file is JavaScript, because the test runner imports it before it checks Node's version.
  */
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';

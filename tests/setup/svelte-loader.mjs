@@ -3,12 +3,11 @@
  * of TypeScript. It reads its files and removes their types itself, because the order of two loaders depends on Node's version.
  */
 import { readFileSync } from 'node:fs';
-import nodeModule from 'node:module';
+import { createRequire, registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { isMainThread } from 'node:worker_threads';
 
-/** The compilers are large, so they are loaded on first use. A hook in the main thread cannot wait for an `import`. */
-const require = nodeModule.createRequire(import.meta.url);
+/** The compilers are large, so they are loaded on first use. A hook cannot wait for an `import`. */
+const require = createRequire(import.meta.url);
 
 /** @param {string} filename */
 function compiled(filename) {
@@ -23,17 +22,9 @@ function compiled(filename) {
   return compileModule(code, options);
 }
 
-/** @type {import('node:module').LoadHook} */
-export function load(url, context, nextLoad) {
-  if (!/\.svelte(\.ts)?$/.test(url)) return nextLoad(url, context);
-  return { format: 'module', source: compiled(fileURLToPath(url)).js.code, shortCircuit: true };
-}
-
-// Node 26 warns of `register`, and `registerHooks` has faults in earlier versions.
-if (Number.parseInt(process.versions.node) >= 26) {
-  // @ts-expect-error Our types are those of Node 20.
-  nodeModule.registerHooks({ load });
-} else if (isMainThread) {
-  // Node loads this file again in the thread of its loaders.
-  nodeModule.register(import.meta.url, import.meta.url);
-}
+registerHooks({
+  load(url, context, nextLoad) {
+    if (!/\.svelte(\.ts)?$/.test(url)) return nextLoad(url, context);
+    return { format: 'module', source: compiled(fileURLToPath(url)).js.code, shortCircuit: true };
+  },
+});

@@ -83,7 +83,7 @@ export async function bundleExecutable(): Promise<void> {
     build: {
       ssr: true,
       ssrEmitAssets: true,
-      target: 'node20.19',
+      target: 'node26',
       outDir: folder,
       assetsDir: '',
       rolldownOptions: {

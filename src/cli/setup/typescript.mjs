@@ -1,6 +1,6 @@
 /** Lets this process import TypeScript. The packages must be installed. */
 export async function registerTypeScript() {
-  // From Node 25.9 to 26.1, the loader calls a deprecated function. Hide the warning, because users cannot act on it.
+  // Before Node 26.2, the loader calls a deprecated function. Hide the warning, because users cannot act on it.
   const { noDeprecation } = process;
   Reflect.set(process, 'noDeprecation', true);
   // @ts-expect-error It has no types, and exports nothing.

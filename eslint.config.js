@@ -5,7 +5,6 @@ import svelte from 'eslint-plugin-svelte';
 import globals from 'globals';
 import typescript from 'typescript';
 import ts from 'typescript-eslint';
-import svelteConfig from './svelte.config.js';
 
 // The file has comments, which TypeScript's reader accepts.
 const oxlintPath = fileURLToPath(new URL('.oxlintrc.json', import.meta.url));
@@ -33,7 +32,11 @@ export default ts.config(
   {
     files: ['**/*.svelte', '**/*.svelte.ts'],
     languageOptions: {
-      parserOptions: { extraFileExtensions: ['.svelte'], parser: ts.parser, svelteConfig },
+      parserOptions: {
+        extraFileExtensions: ['.svelte'],
+        parser: ts.parser,
+        svelteConfig: { compilerOptions: { runes: true } },
+      },
     },
   },
   {

@@ -53,7 +53,12 @@ const anyPath = {
 
 /** @type {import('@sveltejs/kit').Config} */
 export default {
-  compilerOptions: { runes: true },
+  compilerOptions: {
+    runes: true,
+    // Our components use `{@const}` and `class:`, which work in all of Svelte 5.
+    warningFilter: ({ code }) =>
+      !['const_tag_deprecated', 'class_directive_deprecated'].includes(code),
+  },
   kit: {
     adapter: anyPath,
     router: { type: 'hash' },

@@ -1,6 +1,6 @@
 /** The rules that every protocol must keep, whether rooms use it or only the simulator. */
 import { runInThisContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
@@ -91,27 +91,27 @@ const messagesDrawn = bySuiteSize({ quick: 50, full: 500 });
 /** Each gives a run of four replicas, whose messages the other tests draw from. */
 const incarnationSeeds = bySuiteSize({ quick: [1], full: [1, 2, 3] });
 const eventsMax = bySuiteSize({ quick: 1_000, full: 3_000 });
-const seedMsMax = 120_000;
+const runMsMax = 120_000;
 
 /** Checks a property with each seed. If a step does not return, stops it and reports the seed and the events. */
-function holds(
+async function holds(
   events: fc.Arbitrary<Event<unknown>[]>,
   seeds: readonly number[],
   check: (events: Event<unknown>[]) => void,
-): void {
-  let last: unknown;
-  const property = fc.property(events, (sequence) => check((last = sequence)));
-  for (const seed of seeds) {
-    // Node starts a thread for each time limit, so the runs of a seed share one.
-    Object.assign(globalThis, { conformanceRun: () => fc.assert(property, { numRuns, seed }) });
+): Promise<void> {
+  let wasStopped = false;
+  const property = fc.property(events, (sequence) => {
+    // Shrinking would wait for the time limit again and again.
+    if (wasStopped) return;
+    Object.assign(globalThis, { conformanceRun: () => check(sequence) });
     try {
-      runInThisContext('conformanceRun()', { timeout: seedMsMax });
+      runInThisContext('conformanceRun()', { timeout: runMsMax });
     } catch (error) {
-      if ((error as { readonly code?: string }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT')
-        throw error;
-      expect.fail(`A step did not return with seed ${seed}. The events: ${fc.stringify(last)}`);
+      wasStopped = (error as { readonly code?: string }).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT';
+      throw error;
     }
-  }
+  });
+  for (const seed of seeds) await fc.assert(property, { numRuns, seed });
 }
 
 /**
@@ -161,8 +161,8 @@ describe.each(protocolNames)('%s', (name) => {
     events = eventsOf(inputs);
   });
 
-  test('[K12] no input makes a step throw, and all effects are well-formed', () => {
-    holds(events, bySuiteSize({ quick: [1], full: [1, 2] }), (sequence) => {
+  test('[K12] no input makes a step throw, and all effects are well-formed', async () => {
+    await holds(events, bySuiteSize({ quick: [1], full: [1, 2] }), (sequence) => {
       const { effects, summary } = play(name, sequence);
       for (const effect of effects) {
         if (effect.type === 'send') v.parse(protocol.message, effect.message);
@@ -179,8 +179,8 @@ describe.each(protocolNames)('%s', (name) => {
     });
   });
 
-  test('[K1] the same events give the same effects', () => {
-    holds(events, [6], (sequence) => {
+  test('[K1] the same events give the same effects', async () => {
+    await holds(events, [6], (sequence) => {
       const [one, other] = [play(name, sequence), play(name, sequence)].map(
         ({ effects, summary, service }) => JSON.stringify([effects, summary, service.digest()]),
       );
@@ -194,8 +194,8 @@ describe.each(protocolNames)('%s', (name) => {
       expect(firstDivergenceIn(harness, incarnation)).toBeNull();
   });
 
-  test('a message crosses the wire unchanged', () => {
-    fc.assert(
+  test('a message crosses the wire unchanged', async () => {
+    await fc.assert(
       fc.property(inputs.message, (message) => {
         const crossed = v.parse(protocol.message, JSON.parse(JSON.stringify(message)));
         expect(crossed).toEqual(message);
@@ -205,8 +205,8 @@ describe.each(protocolNames)('%s', (name) => {
     );
   });
 
-  test('[K7] a message with one bad number, or one field too many or too few, is refused', () => {
-    fc.assert(
+  test('[K7] a message with one bad number, or one field too many or too few, is refused', async () => {
+    await fc.assert(
       fc.property(inputs.message, fc.nat(), (message, choice) => {
         const object = message as Record<string, unknown>;
         const fields = Object.keys(object);

@@ -1,5 +1,5 @@
 /** Messages that our tabs never send are refused, counted, and never sent back. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { connectedClientLimits } from '#signaling/limits/connected-client.ts';
 import { parseMessageToServer } from '#signaling/rules/parse-inbound.ts';
@@ -60,8 +60,8 @@ describe('parsing', () => {
     expect(parseMessageToServer(text)).toBeNull();
   });
 
-  test('never throws, whatever the text', () => {
-    fc.assert(
+  test('never throws, whatever the text', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
         expect(() => parseMessageToServer(text)).not.toThrow();
       }),
@@ -69,9 +69,9 @@ describe('parsing', () => {
     );
   });
 
-  test('a message with one field changed is refused or still a message, and never throws', () => {
+  test('a message with one field changed is refused or still a message, and never throws', async () => {
     const fields = fc.constantFrom('type', 'member', 'proof', 'code', '__proto__', 'toString');
-    fc.assert(
+    await fc.assert(
       fc.property(fields, fc.jsonValue(), (field, value) => {
         const text = JSON.stringify(create).slice(0, -1);
         const result = parseMessageToServer(
@@ -126,7 +126,7 @@ describe('on the socket', () => {
   });
 
   test('nothing that was sent comes back, and others are still served', async () => {
-    const texts = fc.sample(fc.oneof(fc.string({ minLength: 8 }), fc.json()), 300);
+    const texts = await fc.sample(fc.oneof(fc.string({ minLength: 8 }), fc.json()), 300);
     const perTab = connectedClientLimits.badMessagesMax - 1;
     for (let from = 0; from < texts.length; from += perTab) {
       const fuzzer = await TestTab.connect(server.url);

@@ -1,5 +1,5 @@
 /** Names in all scripts are valid, and no two names in a room look the same. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { graphemesOf, areNamesConfusable, nameLimits, parseName } from '#signaling/rules/names.ts';
 
@@ -38,11 +38,11 @@ describe('what is a name', () => {
     expect(parseName(name)).toBe(name);
   });
 
-  test('[T6] a name stays the same however often it is parsed', () => {
+  test('[T6] a name stays the same however often it is parsed', async () => {
     const unit = fc.constantFrom(
       ...'ae \u200b\u200d\u0301\u0308\u0323\u0e49\ufdfd\ufe0f\u1100\u1161',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit, maxLength: 24 }), (typed) => {
         const name = parseName(typed);
         expect(name && parseName(name)).toBe(name);

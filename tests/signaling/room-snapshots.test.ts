@@ -1,5 +1,5 @@
 /** Merging a room that went on separately in two processes, and malformed messages between processes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   decodeBusEnvelope,
@@ -159,7 +159,7 @@ describe('two copies that went on separately', () => {
     }
   });
 
-  test('agree about who is in the room, whatever happened on each side', () => {
+  test('agree about who is in the room, whatever happened on each side', async () => {
     const people = [ana, ben, cy, dee];
     const who = fc.constantFrom(...people);
     const act = fc.oneof(
@@ -170,7 +170,7 @@ describe('two copies that went on separately', () => {
       ),
       fc.tuple(fc.constant('policy'), fc.constantFrom(...Object.keys(policies))),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(act as fc.Arbitrary<Act>),
         fc.array(act as fc.Arbitrary<Act>),
@@ -210,8 +210,8 @@ describe('between processes', () => {
       expect(decodeBusEnvelope(encodeBusEnvelope(envelope))).toEqual(envelope);
   });
 
-  test('malformed input is no message and never throws', () => {
-    fc.assert(
+  test('malformed input is no message and never throws', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
         expect(parseRoomBusMessage(text)).toBeNull();
         expect(() => decodeBusEnvelope(Buffer.from(text))).not.toThrow();

@@ -2,7 +2,7 @@
  * No framing: the statements of an honest replica are never evidence against it, in any order. Its long run includes
  * view changes, crashes, retransmissions and liars.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { pbftAccountability as pbft } from '#protocols/pbft/evidence.ts';
@@ -106,13 +106,13 @@ class HonestSigner {
   }
 }
 
-test('[V1] the statements of an honest replica are never evidence against it, in any order', () => {
+test('[V1] the statements of an honest replica are never evidence against it, in any order', async () => {
   let statements = 0;
   let liars = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(move, { maxLength: 40, size: 'max' }),
-      fc.infiniteStream(fc.nat()),
+      fc.iterator(fc.nat(), { minLength: Infinity }),
       (moves, order) => {
         const signer = new HonestSigner();
         for (const step of moves) if (signer.said.length < 200) signer.make(step);

@@ -1,5 +1,5 @@
 /** Random messages that the schema accepts, honest or not. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ClientReply, ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';

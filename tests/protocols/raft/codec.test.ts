@@ -1,5 +1,5 @@
 /** The binary form of the frequent messages: decoding returns what was encoded. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Reader, Writer } from '#protocols/shared/kit/encoding/binary.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
@@ -64,8 +64,8 @@ test.each([appendAck(1, 2), appendRefusal(1, 2, [0, 0])])(
 );
 
 describe('decoding returns what was encoded', () => {
-  test('every hot message; the others have no bytes', () => {
-    fc.assert(
+  test('every hot message; the others have no bytes', async () => {
+    await fc.assert(
       fc.property(arbitraryRaftMessage, (message) => {
         const bytes = encode(message);
         expect(bytes !== null).toBe(isHot(message));

@@ -1,5 +1,5 @@
 /** Own snapshots, log compaction, and clusters that need both (§7, dissertation chapter 5). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyWrites } from '#runtime/host/storage.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
@@ -128,12 +128,12 @@ describe('cluster', () => {
     expect(cluster.historyProblem()).toBeNull();
   });
 
-  test('[I14] a run with compaction, and restarts, applies the same as one without', () => {
+  test('[I14] a run with compaction, and restarts, applies the same as one without', async () => {
     const batches = fc.array(fc.array(arbitraryCommand, { minLength: 1, maxLength: 6 }), {
       maxLength: 12,
     });
     const options = fc.record({ every: fc.integer({ min: 1, max: 9 }), behind: fc.nat(5) });
-    fc.assert(
+    await fc.assert(
       fc.property(batches, options, fc.nat(11), (commands, { every, behind }, restartAt) => {
         const plain = new RaftTestBench();
         const disk = new Map<string, Json>();

@@ -1,5 +1,5 @@
 /** Envelopes between replicas, in the bytes of a codec and in JSON: what arrives is what was sent, or refused. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -67,8 +67,8 @@ describe.each([
   ['in the bytes of the codec', binary],
   ['in JSON', json],
 ])('an envelope %s', (_, envelopes) => {
-  test('is decoded as it was sent, whatever its content', () => {
-    fc.assert(
+  test('is decoded as it was sent, whatever its content', async () => {
+    await fc.assert(
       fc.property(anyEnvelope, (sent) => {
         expect(envelopes.decode(wholeOf(envelopes, sent))).toEqual({ ok: true, value: sent });
       }),
@@ -88,10 +88,10 @@ describe.each([
     expect(parts.flatMap((part) => (part.ok ? part.value.steps : []))).toEqual(steps);
   });
 
-  test('with one changed bit or byte matches the schema or is refused; it never throws', () => {
+  test('with one changed bit or byte matches the schema or is refused; it never throws', async () => {
     const seen = { ok: 0, refused: 0 };
     const numRuns = bySuiteSize({ quick: 600, full: 3_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         anyEnvelope,
         fc.nat(),
@@ -133,8 +133,8 @@ describe.each([
     expect(envelopes.decode(wholeOf(envelopes, sent))).toMatchObject({ ok: false });
   });
 
-  test('of noise is refused and never throws', () => {
-    fc.assert(
+  test('of noise is refused and never throws', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (noise) => {
         const marked = Uint8Array.of(binaryEnvelopeMarker, ...noise);
         expect([envelopes.decode(noise).ok, envelopes.decode(marked).ok]).toEqual([false, false]);

@@ -1,5 +1,5 @@
 /** What a slow or lying disk must do over any storage (DK1, DK2). A crash is a program that is never heard of again. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { lyingDisk, slowDisk, type DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import type { Json, Write } from '#protocols/shared/contract/replica.ts';
@@ -54,20 +54,17 @@ export function faultyStorageContract(name: string, newDisk: () => Promise<Disk>
         lies: fc.boolean(),
         writes: fc.array(arbitraryWrite, { maxLength: 4 }),
       });
-      const holds = fc.asyncProperty(
-        fc.array(call, { minLength: 6, maxLength: 12 }),
-        async (calls) => {
-          const { storage, persist, crash } = await started(await newDisk(), null);
-          const answers = calls.map(({ lies, writes }) => {
-            storage.setFault(lies ? lyingDisk : null);
-            return persist(...writes);
-          });
-          await Promise.all(answers);
-          const stored = calls.slice(0, calls.findLastIndex(({ lies }) => !lies) + 1);
-          expect(storage.cachedWrites).toBe(calls.length - stored.length);
-          expect(await crash()).toEqual(stateAfter(stored.map(({ writes }) => writes)));
-        },
-      );
+      const holds = fc.property(fc.array(call, { minLength: 6, maxLength: 12 }), async (calls) => {
+        const { storage, persist, crash } = await started(await newDisk(), null);
+        const answers = calls.map(({ lies, writes }) => {
+          storage.setFault(lies ? lyingDisk : null);
+          return persist(...writes);
+        });
+        await Promise.all(answers);
+        const stored = calls.slice(0, calls.findLastIndex(({ lies }) => !lies) + 1);
+        expect(storage.cachedWrites).toBe(calls.length - stored.length);
+        expect(await crash()).toEqual(stateAfter(stored.map(({ writes }) => writes)));
+      });
       await fc.assert(holds, { numRuns: runs });
     });
 

@@ -1,6 +1,6 @@
 /** Packed texts are restored, and a peer's bytes never cost more than the limit. */
 import { deflateSync } from 'fflate';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { packText, unpackMessages } from '#runtime/host/packing.ts';
 
@@ -20,12 +20,12 @@ function unpackText(bytes: Uint8Array, bytesMax: number) {
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 describe('a packed text', () => {
-  test('is restored, whatever its content and length', () => {
+  test('is restored, whatever its content and length', async () => {
     const json = fc.json().map((text) => text.padEnd(1));
     const long = fc
       .tuple(fc.string({ unit: 'grapheme' }), fc.nat(4_000))
       .map(([text, times]) => JSON.stringify(text.repeat(times)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(json, long), (text) => {
         expect(unpackText(packText(text), 64 * mebibyte)).toEqual({ ok: true, text });
       }),
@@ -93,8 +93,8 @@ describe('foreign bytes', () => {
     expect(unpackText(bytes, mebibyte)).toEqual({ ok: false, error: 'damaged' });
   });
 
-  test('never throw', () => {
-    fc.assert(
+  test('never throw', async () => {
+    await fc.assert(
       fc.property(fc.nat(20_000), fc.uint8Array({ maxLength: 3_000 }), (size, bytes) => {
         const { ok } = unpackText(announced(size, bytes), 10_000);
         expect([true, false]).toContain(ok);

@@ -1,5 +1,5 @@
 /** The rules that every storage of a replica must keep (src/lib/runtime/host/storage.ts). */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Json, Write } from '#protocols/shared/contract/replica.ts';
 import { applyWrites, type PersistOutcome, type Storage } from '#runtime/host/storage.ts';
@@ -167,7 +167,7 @@ export function storageContract(
 
     test('any writes with any number of restarts give the same state as a map', () =>
       fc.assert(
-        fc.asyncProperty(fc.array(incarnation, { maxLength: 4 }), (incarnations) =>
+        fc.property(fc.array(incarnation, { maxLength: 4 }), (incarnations) =>
           withDisk(async (disk) => {
             const model = new Map<string, Json>();
             for (const calls of incarnations) {

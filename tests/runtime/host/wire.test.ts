@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { signedRequestSchema } from '#protocols/shared/contract/service/client.ts';
@@ -20,8 +20,8 @@ const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const anything = v.unknown();
 
 describe('JSON', () => {
-  test('is decoded as it was sent', () => {
-    fc.assert(
+  test('is decoded as it was sent', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         const plain = JSON.parse(JSON.stringify(value)) as unknown;
         expect(decodeJson(anything, encodeJson(value), 100_000)).toEqual({
@@ -47,8 +47,8 @@ describe('JSON', () => {
     expect(decodeJson(v.string(), broken, 100)).toMatchObject({ ok: false });
   });
 
-  test('never throws, whatever the bytes', () => {
-    fc.assert(
+  test('never throws, whatever the bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (noise) => {
         const { ok } = decodeJson(v.never(), noise, 10_000);
         const requests = decodeRequests(unsigned, noise, { from: id(1), cluster });

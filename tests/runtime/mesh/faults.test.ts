@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { noLinkFault, type LinkFault } from '#runtime/controls/link-fault.ts';
 import { FaultyMesh } from '#runtime/mesh/faults.ts';
@@ -200,8 +200,8 @@ describe('delay', () => {
     ]);
   });
 
-  test('jitter varies the delays and keeps the order, for every seed', () => {
-    fc.assert(
+  test('jitter varies the delays and keeps the order, for every seed', async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(500), (seed, jitterMs) => {
         ({ clock, wire, mesh } = newSetting(seed));
         changeFault({ delayMs: 20, jitterMs });

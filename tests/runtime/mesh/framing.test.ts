@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { encodeByeFrame, decodeByeReason } from '#runtime/mesh/control-frames.ts';
 import {
@@ -50,7 +50,7 @@ const plain = (sections: readonly FrameSection[]): unknown =>
   sections.map(({ kind, bytes }) => [kind, Buffer.from(bytes).toString('hex')]);
 
 describe('frames', () => {
-  test('packed sections are unpacked unchanged, and no frame is larger than 16 KiB', () => {
+  test('packed sections are unpacked unchanged, and no frame is larger than 16 KiB', async () => {
     const anySection = fc.record({
       kind: fc.constantFrom(...kinds),
       bytes: fc
@@ -60,7 +60,7 @@ describe('frames', () => {
         )
         .map(([size, seed]) => patternBytes(size, seed)),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anySection, { maxLength: 12 }), (sections) => {
         const frames = packSections(sections);
         expect(frames.filter(({ byteLength }) => byteLength > meshLimits.frameBytesMax)).toEqual(
@@ -95,12 +95,12 @@ describe('frames', () => {
     ]);
   });
 
-  test('no frame throws, and none yields more bytes than it has', () => {
+  test('no frame throws, and none yields more bytes than it has', async () => {
     const types = fc.constantFrom<number>(...Object.values(frameType), 0, 99);
     const anyFrame = fc
       .tuple(types, fc.uint8Array({ maxLength: 400 }))
       .map(([type, rest]) => new Uint8Array([type, ...rest]));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyFrame, { maxLength: 10 }), (frames) => {
         const { sections } = receive(frames);
         const carried = frames.reduce((sum, { byteLength }) => sum + byteLength, 0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { encodeByeFrame } from '#runtime/mesh/control-frames.ts';
 import { ChunkAssemblerPool, packSections } from '#runtime/mesh/framing.ts';
@@ -156,14 +156,14 @@ describe('what comes in', () => {
     expect(events).toEqual(['said-bye: it left the room']);
   });
 
-  test('frames of any content are accepted or counted, and never throw', () => {
+  test('frames of any content are accepted or counted, and never throw', async () => {
     const anyFrame = fc
       .tuple(
         fc.integer({ min: 0, max: 12 }).filter((type) => type !== 5),
         fc.uint8Array({ maxLength: 60 }),
       )
       .map(([type, rest]) => new Uint8Array([type, ...rest]));
-    fc.assert(
+    await fc.assert(
       fc.property(anyFrame, (frame) => {
         const before = link.receivedFrames;
         channel.inbox.receive(frame);

@@ -1,5 +1,5 @@
 /** Merges histories of several clocks (I16). Uncertainty about a clock can hide violations, but never create one. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
@@ -85,9 +85,9 @@ function reportedHistories(
   });
 }
 
-test('a linearizable history is never called a violation, whatever the clocks show and whenever each is asked', () => {
+test('a linearizable history is never called a violation, whatever the clocks show and whenever each is asked', async () => {
   const seen = { answered: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(operation, { maxLength: 14 }),
       fc.array(clock, { minLength: 3, maxLength: 3 }),

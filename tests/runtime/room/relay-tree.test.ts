@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -53,9 +53,9 @@ function holds(crowd: RelayTreeNodes): void {
 }
 
 describe('the tree of a room with more people than seats', () => {
-  test('reaches everybody over few steps, and no tab has many children, whoever left', () => {
-    fc.assert(
-      fc.property(crowdArb, fc.infiniteStream(fc.nat()), (crowd, draws) => {
+  test('reaches everybody over few steps, and no tab has many children, whoever left', async () => {
+    await fc.assert(
+      fc.property(crowdArb, fc.iterator(fc.nat(), { minLength: Infinity }), (crowd, draws) => {
         holds(crowd);
         let { members, watchers } = crowd;
         for (let left = 0; left < 5 && watchers.length > 1; left++) {
@@ -70,8 +70,8 @@ describe('the tree of a room with more people than seats', () => {
     );
   });
 
-  test('does not depend on the order of the members', () => {
-    fc.assert(
+  test('does not depend on the order of the members', async () => {
+    await fc.assert(
       fc.property(crowdArb, ({ members, watchers }) => {
         const reversed = { members: [...members].reverse(), watchers: [...watchers].reverse() };
         expect(new Map([...relayTreeOf(reversed)].sort())).toEqual(
@@ -81,24 +81,28 @@ describe('the tree of a room with more people than seats', () => {
     );
   });
 
-  test('has no circle even if tabs disagree about who is present', () => {
-    fc.assert(
-      fc.property(crowdArb, fc.infiniteStream(fc.integer({ min: 0, max: 9 })), (crowd, draws) => {
-        const chosen = new Map<MemberId, MemberId>();
-        for (const id of crowd.watchers) {
-          const known = crowd.watchers.filter((one) => one === id || draws.next().value > 0);
-          const above = relayTreeOf({ members: [], watchers: known }).get(id);
-          if (above) chosen.set(id, above);
-        }
-        for (const id of crowd.watchers) {
-          expect(stepsUp(chosen, id)).toBeLessThan(crowd.watchers.length);
-        }
-      }),
+  test('has no circle even if tabs disagree about who is present', async () => {
+    await fc.assert(
+      fc.property(
+        crowdArb,
+        fc.iterator(fc.integer({ min: 0, max: 9 }), { minLength: Infinity }),
+        (crowd, draws) => {
+          const chosen = new Map<MemberId, MemberId>();
+          for (const id of crowd.watchers) {
+            const known = crowd.watchers.filter((one) => one === id || draws.next().value > 0);
+            const above = relayTreeOf({ members: [], watchers: known }).get(id);
+            if (above) chosen.set(id, above);
+          }
+          for (const id of crowd.watchers) {
+            expect(stepsUp(chosen, id)).toBeLessThan(crowd.watchers.length);
+          }
+        },
+      ),
     );
   });
 
-  test('when somebody leaves, few move besides its children', () => {
-    const ids = fc.sample(idArb, { numRuns: 91, seed: 7 });
+  test('when somebody leaves, few move besides its children', async () => {
+    const ids = await fc.sample(idArb, { numRuns: 91, seed: 7 });
     const crowd = { members: ids.slice(0, 31), watchers: ids.slice(31) };
     const before = relayTreeOf(crowd);
     const moved = crowd.watchers.map((gone) => {

@@ -1,5 +1,5 @@
 import { crc32 as zlibCrc32 } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { crc32OfText } from '#runtime/tab/storage/checksum.ts';
 import {
@@ -31,9 +31,9 @@ describe('checksum', () => {
     expect(crc32OfText('')).toBe(0);
   });
 
-  test('agrees with zlib for any text', () => {
+  test('agrees with zlib for any text', async () => {
     const text = fc.string({ unit: 'grapheme', maxLength: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(text, (any) => {
         expect(crc32OfText(any)).toBe(zlibCrc32(Buffer.from(any)));
       }),
@@ -112,8 +112,8 @@ describe('bodies', () => {
     { maxLength: 30 },
   );
 
-  test('have the same writes in the same order, and none is too long', () => {
-    fc.assert(
+  test('have the same writes in the same order, and none is too long', async () => {
+    await fc.assert(
       fc.property(writes, (any) => {
         const bodies = journalBodiesOf(any);
         expect(bodies.flatMap((body) => JSON.parse(body) as Write[])).toEqual(any);

@@ -1,5 +1,5 @@
 /** The effects on a tab's links after each event. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   linksSurviveSleepMs,
@@ -107,8 +107,8 @@ describe('whatever happens to a tab', () => {
     fc.record({ type: fc.constant('slept' as const), ms: fc.nat() }),
   );
 
-  test('its links say goodbye only when the page is left, and it enters again once for each return', () => {
-    fc.assert(
+  test('its links say goodbye only when the page is left, and it enters again once for each return', async () => {
+    await fc.assert(
       fc.property(fc.array(event, { maxLength: 40 }), (events) => {
         const { effects, state } = run(events);
         const passages = effects.filter((order) => order === 'goodbye' || order === 'enter again');

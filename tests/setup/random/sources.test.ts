@@ -1,6 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { ed25519 } from '@noble/curves/ed25519.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, inject, test } from 'vitest';
 import { reseed } from './sources.ts';
 
@@ -13,12 +13,12 @@ const sources: Record<string, () => unknown> = {
   'fast-check': () => fc.sample(fc.string(), 10),
 };
 
-test.for(Object.entries(sources))('%s follows the seed of the run', ([, draw], { task }) => {
-  const first = draw();
+test.for(Object.entries(sources))('%s follows the seed of the run', async ([, draw], { task }) => {
+  const first = await draw();
   reseed(inject('seed'), task.fullName);
-  expect(draw()).toEqual(first);
+  expect(await draw()).toEqual(first);
   reseed(inject('seed') + 1, task.fullName);
-  expect(draw()).not.toEqual(first);
+  expect(await draw()).not.toEqual(first);
 });
 
 test('randomInt gives every number of its range, and no other', () => {

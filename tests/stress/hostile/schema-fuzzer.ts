@@ -3,7 +3,8 @@
  * that a value gets past the first checks of its receiver. It knows no message: a new row of the table needs no change
  * here.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
+import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import * as v from 'valibot';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { SeededRandom } from '../random.ts';
@@ -47,6 +48,13 @@ export interface SchemaFuzzOptions {
   readonly bytes: number;
   /** Free texts begin with this, so that a check can find them on a screen. */
   readonly mark: string;
+}
+
+/** Draws from the arbitrary itself, because `fc.sample` is asynchronous. */
+function textsMatching(pattern: RegExp, seed: number): string[] {
+  const texts = fc.stringMatching(pattern);
+  const random = new fc.Random(xoroshiro128plus(seed));
+  return Array.from({ length: 8 }, () => texts.generate(random, undefined).value);
 }
 
 export class SchemaFuzzer {
@@ -248,9 +256,7 @@ export class SchemaFuzzer {
   }
 
   #matchesOf(pattern: RegExp): readonly string[] {
-    const matches =
-      this.#matches.get(pattern) ??
-      fc.sample(fc.stringMatching(pattern), { seed: this.#random.seed, numRuns: 8 });
+    const matches = this.#matches.get(pattern) ?? textsMatching(pattern, this.#random.seed);
     this.#matches.set(pattern, matches);
     return matches;
   }

@@ -1,5 +1,5 @@
 /** What must hold for every row in the table of commands. A new row is tested without a change here. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import {
@@ -127,7 +127,7 @@ describe.each(storeOps)('%s in the store', (op) => {
     expect(parseCommand(line, ['log'])).toMatchObject({ ok: true, command });
   });
 
-  test('touches only the keys in its fields, and writes none of them twice', () => {
+  test('touches only the keys in its fields, and writes none of them twice', async () => {
     const touches = (one: StoreCommand, held: string | null): void => {
       const read: string[] = [];
       const { result, writes } = evaluateCommand(one, (key) => (read.push(key), held));
@@ -136,10 +136,10 @@ describe.each(storeOps)('%s in the store', (op) => {
       expect(written).toEqual([...new Set(written)]);
       if (!result.ok || commandSpecOf(op).isReadOnly) expect(writes).toEqual([]);
     };
-    fc.assert(fc.property(drawn(op), fc.constantFrom(null, '1', 'text'), touches));
+    await fc.assert(fc.property(drawn(op), fc.constantFrom(null, '1', 'text'), touches));
   });
 
-  test('the check of linearizability agrees with all orders on the store itself', () => {
+  test('the check of linearizability agrees with all orders on the store itself', async () => {
     const step = fc.record({
       command: fc.oneof(
         drawn(op),
@@ -162,7 +162,7 @@ describe.each(storeOps)('%s in the store', (op) => {
       verdicts.add(verdict);
       expect(verdict).toBe(isLinearizableByBruteForce(history) ? 'ok' : 'violation');
     });
-    fc.assert(agrees, { seed: 1, numRuns: 300 });
+    await fc.assert(agrees, { seed: 1, numRuns: 300 });
     expect([...verdicts].sort()).toEqual(['ok', 'violation']);
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   crashesTolerated,
@@ -33,8 +33,8 @@ test('[K10] only voters count, and each once', () => {
   expect(isMajority(new Set(['a', 'x', 'y', 'z']), voters)).toBe(false);
 });
 
-test('majorityIndex returns the greatest value that a majority has reached', () => {
-  fc.assert(
+test('majorityIndex returns the greatest value that a majority has reached', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }), (values) => {
       const reached = majorityIndex(values);
       const holders = (value: number) => values.filter((v) => v >= value).length;

@@ -1,5 +1,5 @@
 /** The service executes each request once, keeps its limits, and gives the same results everywhere. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
@@ -89,8 +89,8 @@ describe('snapshot and digest', () => {
     { maxLength: 30 },
   );
 
-  test('a restored service has the same digest, and continues identically', () => {
-    fc.assert(
+  test('a restored service has the same digest, and continues identically', async () => {
+    await fc.assert(
       fc.property(requests, requests, (before, after) => {
         const one = testService();
         before.forEach((req, i) => one.execute(req, i + 1));

@@ -1,5 +1,5 @@
 /** Timing from profiles and from measured round trips. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   profiles,
@@ -21,8 +21,8 @@ describe('a measured pace', () => {
     expect(timingOf({ tripMs: 1 })).toEqual(profiles.fast);
   });
 
-  test('always works, [R7] has a maximum of twice the minimum, and grows with the round trip', () => {
-    fc.assert(
+  test('always works, [R7] has a maximum of twice the minimum, and grows with the round trip', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: roundTripMsMax }), (tripMs) => {
         const timing = timingOf({ tripMs });
         expect(timingProblem(timing)).toBeNull();

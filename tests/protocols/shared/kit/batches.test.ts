@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   cutIntoBatches,
@@ -11,8 +11,8 @@ import { c, put, r, request } from '../../fixtures/ids.ts';
 
 const bytesOf = (value: unknown) => new TextEncoder().encode(JSON.stringify(value)).length;
 
-test('sizes never exceed the upper bounds, even if JSON escapes every character', () => {
-  fc.assert(
+test('sizes never exceed the upper bounds, even if JSON escapes every character', async () => {
+  await fc.assert(
     fc.property(arbitraryRequest, (req) => {
       expect(bytesOf({ kind: 'command', term: 2 ** 52, request: req })).toBeLessThan(
         requestBytes(req),
@@ -29,9 +29,9 @@ test('sizes never exceed the upper bounds, even if JSON escapes every character'
   expect(bytesOf({ client: c(0), reply })).toBeLessThan(replyBytes(reply));
 });
 
-test('batches keep the order, lose nothing, and stay within both limits', () => {
+test('batches keep the order, lose nothing, and stay within both limits', async () => {
   const sizes = fc.array(fc.integer({ min: 1, max: listBytesMax }), { maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, fc.integer({ min: 1, max: 5 }), (items, countMax) => {
       const batches = cutIntoBatches(items, (size) => size, countMax);
       expect(batches.flat()).toEqual(items);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BoundedMap, evictOldest } from '#protocols/shared/kit/collections/bounded-map.ts';
 
@@ -9,8 +9,8 @@ const operations = fc.array(
 
 test.each(['insertion', 'write'] as const)(
   'a bounded map holds the end of a list in %s order',
-  (order) => {
-    fc.assert(
+  async (order) => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5 }), operations, (sizeMax, steps) => {
         const map = new BoundedMap<number, number>(sizeMax, order);
         let list: [key: number, value: number][] = [];

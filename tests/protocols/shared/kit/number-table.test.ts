@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 
@@ -35,8 +35,8 @@ function play(list: readonly Change[]): void {
   expect(pairs.sort(([a], [b]) => a - b)).toEqual(table.entries());
 }
 
-test('a number table holds the same as a map, and lists it by number', () => {
-  fc.assert(fc.property(changes, (list) => play(list)));
+test('a number table holds the same as a map, and lists it by number', async () => {
+  await fc.assert(fc.property(changes, (list) => play(list)));
 });
 
 test('a window can slide for ever', () => {

@@ -1,5 +1,5 @@
 import { concatBytes } from '@noble/hashes/utils.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeDelta, encodeDelta } from '#runtime/room/traces/delta.ts';
 import { present } from '../../../setup/present.ts';
@@ -7,12 +7,12 @@ import { present } from '../../../setup/present.ts';
 const bytesMax = 80_000;
 const noise = (bytes: number) => crypto.getRandomValues(new Uint8Array(bytes));
 
-test('a delta gives the text back, also if the base is longer than the window of DEFLATE', () => {
+test('a delta gives the text back, also if the base is longer than the window of DEFLATE', async () => {
   const parts = [1, 2, 3, 40, 300, 2_500].map(noise);
   const texts = fc
     .array(fc.constantFrom(...parts), { minLength: 1, maxLength: 120, size: 'max' })
     .map((some) => concatBytes(...some).subarray(0, bytesMax));
-  fc.assert(
+  await fc.assert(
     fc.property(texts, texts, (base, text) => {
       const decoded = decodeDelta(present(encodeDelta(text, base)), base, bytesMax);
       expect(decoded.type === 'delta' && Buffer.compare(decoded.text, text)).toBe(0);

@@ -1,5 +1,5 @@
 /** A component that keeps the rules is drawn twice: under a translator, and out of its reach. Both must say the same. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { flushSync, mount, unmount } from 'svelte';
 import { fromStore, writable } from 'svelte/store';
 import { describe, expect, test } from 'vitest';
@@ -65,7 +65,7 @@ describe.each(translatorEngines)('under the translator of %s', (engine) => {
       maxLength: 16,
       size: 'max',
     });
-    const property = fc.asyncProperty(steps, async (all) => {
+    const property = fc.property(steps, async (all) => {
       const { foreign, plain, translator, change, close } = drawTwice(engine);
       try {
         for (const [news, isAnswered] of all) {

@@ -1,5 +1,5 @@
 /** [I16] Finds one order that explains every answer, or a smallest part of the history that has none. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
@@ -223,11 +223,11 @@ describe('compared with trying every order', () => {
       return answeredOp('a', [at, at + takes], command, result);
     });
 
-  test('small histories', () => {
+  test('small histories', async () => {
     const seen = { ok: 0, violation: 0, unknown: 0 };
     const histories = fc.array(operation, { maxLength: 6 });
     const numRuns = bySuiteSize({ quick: 400, full: 4_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(histories, (history) => {
         const found = checkLinearizability(history);
         seen[found.verdict]++;

@@ -15,8 +15,9 @@ updates:
       # The types describe the oldest Node that Synod supports.
       - dependency-name: '@types/node'
         update-types: ['version-update:semver-major']
-      # Our type check fails with 7.1. See `overrides` in CONTRIBUTING.md.
-      - dependency-name: '@typescript/native'
+      # The editor in the page needs a compiler in JavaScript, and 6 is the last one.
+      - dependency-name: typescript
+        update-types: ['version-update:semver-major']
 
   - package-ecosystem: github-actions
     directory: /

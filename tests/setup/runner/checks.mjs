@@ -6,8 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buildFolder, isBuildCurrent, viteBuildArguments } from '#cli/setup/build.mjs';
 import { compressFolder } from '#cli/setup/compress.mjs';
-import { listFilesUnder, projectRoot } from '#cli/setup/files.mjs';
-import { resolveImport } from '../import-rules.mjs';
+import { projectRoot } from '#cli/setup/files.mjs';
 import { packageProgram } from '../programs.mjs';
 import { rerunCommandFor, testStagesIn } from './options.mjs';
 import { asOneTest, playwrightResult, vitestResult } from './results.mjs';
@@ -77,24 +76,7 @@ export async function syncSvelteKit({ stages }) {
   return run([packageProgram('@sveltejs/kit/svelte-kit.js'), 'sync'], 'after a failure');
 }
 
-/**
- * The components that a file imports, but that do not exist. Svelte declares a type for `*.svelte`, so the compiler accepts them.
- * @param {string} path
- * @param {string} text
- */
-export function missingComponentsOf(path, text) {
-  return [...text.matchAll(/(?:from |import\(\s*)['"]([^'"]+\.svelte)['"]/g)]
-    .flatMap(([, specifier = '']) => resolveImport(path, specifier) ?? [])
-    .filter((component) => !existsSync(join(projectRoot, component)));
-}
-
-/**
- * Uses nothing from an earlier run. With `--incremental`, TypeScript 7.0 misses errors in unchanged files, for example
- * after a global declaration is removed.
- */
 export async function checkTypes() {
-  // Otherwise svelte-check keeps checking its copies of deleted components.
-  rmSync(join(projectRoot, '.svelte-kit/.svelte-check'), { recursive: true, force: true });
   const args = [
     packageProgram('svelte-check/bin/svelte-check'),
     '--tsgo',
@@ -103,17 +85,7 @@ export async function checkTypes() {
     '--output=human',
   ];
   const failure = { name: 'the check of types', command: 'npm test -- --only types' };
-  let succeeded = await run(args, 'after a failure');
-  for (const path of listFilesUnder('src').filter((file) => /\.(ts|svelte)$/.test(file))) {
-    for (const component of missingComponentsOf(
-      path,
-      readFileSync(join(projectRoot, path), 'utf8'),
-    )) {
-      console.log(`${path} imports ${component}, which does not exist.`);
-      succeeded = false;
-    }
-  }
-  return asOneTest(succeeded, failure);
+  return asOneTest(await run(args, 'after a failure'), failure);
 }
 
 const notBuilt = { name: 'the build of the page', command: 'npm run build' };

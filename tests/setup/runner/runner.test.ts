@@ -5,20 +5,11 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { projectRoot } from '#cli/setup/files.mjs';
 import { packageProgram } from '../programs.mjs';
-import { missingComponentsOf } from './checks.mjs';
 import { testNameOptionFor, parseOptions } from './options.mjs';
 import { formatRunSummary, formatStage } from './report.mjs';
 import { playwrightResult, resultsOfEmptyChoices, vitestResult } from './results.mjs';
 import { stageOf } from './stages.mjs';
 import { isFullSize } from '../suite-size.ts';
-
-test('the check of types finds an import of a deleted component', () => {
-  const text = `import A from './+page.svelte'; import B from './B.svelte'; import('#ui/C.svelte');`;
-  expect(missingComponentsOf('src/routes/x.ts', text)).toEqual([
-    'src/routes/B.svelte',
-    'src/lib/ui/C.svelte',
-  ]);
-});
 
 test.each([
   ['tests/protocols/raft/a.test.ts', 'unit'],

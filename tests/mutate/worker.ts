@@ -2,8 +2,14 @@
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { Worker } from 'node:worker_threads';
-import { type File, startTests, type Task, type VitestRunner } from '@vitest/runner';
-import { describe, test } from 'vitest';
+import {
+  describe,
+  type RunnerTask,
+  type RunnerTestFile,
+  test,
+  type VitestTestRunner,
+} from 'vitest';
+import { startTests } from 'vitest/internal/browser';
 import { defaultSeed } from '../setup/random/default-seed.mjs';
 import '../setup/random/node-sources.ts';
 import { reseed } from '../setup/random/sources.ts';
@@ -134,7 +140,7 @@ function modulesFor(mutant: TestRunRequest['mutant']): ModuleLoader {
 }
 
 /** The first error of a task or of its children. A test that exceeds its wall time has not failed. */
-function failureIn(task: Task): TestRunReport['failure'] {
+function failureIn(task: RunnerTask): TestRunReport['failure'] {
   const error = task.result?.errors?.find(({ message }) => !/^\w+ timed out in/.test(message));
   if (!error) return 'tasks' in task ? task.tasks.map(failureIn).find(Boolean) : undefined;
   const text = `${task.fullName}: ${error.message}`;
@@ -150,7 +156,7 @@ const config = {
   testTimeout: 0,
   hookTimeout: 0,
   tags: [],
-} as unknown as VitestRunner['config'];
+} as unknown as VitestTestRunner['config'];
 
 async function runTests({ file, tests, except, mutant }: TestRunRequest): Promise<TestRunReport> {
   const hits: Record<string, MutantHitCounts> = {};
@@ -187,7 +193,7 @@ async function runTests({ file, tests, except, mutant }: TestRunRequest): Promis
   });
 
   const outsideMs = clock() - start - passed.reduce((sum, each) => sum + each.cpuMs, 0);
-  const failure = failureIn(result as File);
+  const failure = failureIn(result as RunnerTestFile);
   return {
     ...(failure && { failure }),
     ...(failure && mutant && stryker.hitCount > mutant.hitsMax && { endless: true }),

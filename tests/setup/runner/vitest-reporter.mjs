@@ -9,14 +9,6 @@ import { writeFileSync } from 'node:fs';
 const lineLength = 100;
 
 /**
- * The name that `--testNamePattern` matches.
- * @param {import('vitest/node').TestCase | import('vitest/node').TestSuite} test
- * @returns {string}
- */
-const fullNameOf = ({ name, parent }) =>
-  parent.type === 'module' ? name : `${fullNameOf(parent)} ${name}`;
-
-/**
  * @param {TestModule} file
  * @returns {import('./results.mjs').VitestFile}
  */
@@ -27,7 +19,7 @@ function reportOf(file) {
     state: file.state(),
     ms: Math.round(collectDuration + duration),
     tests: [...file.children.allTests()].map((test) => ({
-      name: fullNameOf(test),
+      name: test.fullName,
       state: test.result().state,
       ms: Math.round(test.diagnostic()?.duration ?? 0),
     })),

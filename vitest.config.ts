@@ -26,6 +26,8 @@ const inNode = {
     '--import=./tests/setup/svelte-loader.mjs',
     // Adds the protocols that only tests have.
     '--conditions=synod-tests',
+    // Node's `sessionStorage` would pass values from one file to the next, and its `localStorage` prints a warning.
+    '--no-webstorage',
     // Many protocols run through the same code, so V8 compiles it again and again. Less inlining saved 12 % of the
     // processor time of six test files (Node 20).
     '--max-inlined-bytecode-size-cumulative=150',

@@ -1,6 +1,6 @@
 import { sveltekit } from '@sveltejs/kit/vite';
 import { defaultClientConditions, defineConfig, type Plugin, type Rolldown } from 'vite';
-import svelteConfig from './svelte.config.js';
+import svelteConfig from './src/cli/svelte-config.mjs';
 import { computeCodeVersion } from './src/lib/runtime/replay/code-version.ts';
 import { chunkSplittingPlugin } from './src/lib/app/shell/vite-plugin.ts';
 import { embedPlugin } from './src/lib/app/embed/vite-plugin.ts';
@@ -56,7 +56,7 @@ const sodiumChunk: Plugin = {
   },
 };
 
-const version = svelteConfig.kit?.version?.name ?? '';
+const version = svelteConfig.version?.name ?? '';
 const fileLists = fileListPlugins(version);
 const preBundledPackages = ['simple-peer', 'peerjs'];
 const licences = licencePlugins(preBundledPackages);
@@ -66,7 +66,7 @@ const checks = { bundlerTimings: false };
 export default defineConfig({
   plugins: [
     emptyServerPages,
-    sveltekit(),
+    sveltekit(svelteConfig),
     signalingPlugin(),
     embedPlugin(),
     chunkSplittingPlugin(),

@@ -1,5 +1,5 @@
 /** Runs before the router starts. */
-import type { ClientInit } from '@sveltejs/kit';
+import type { ClientInit } from '@sveltejs/kit/hooks';
 import { restoreTabStorage } from './lib/runtime/platform/site-data.ts';
 
 /** The router throws on an address with a broken `%` escape, and the page would stay blank (T9). */

@@ -85,6 +85,7 @@ describe('node_modules', () => {
 
   function install(...names: string[]): void {
     write('node_modules/.cache/result');
+    write('node_modules/$app/tsconfig.json');
     for (const name of names) {
       write(`node_modules/${name}/package.json`, '{ "version": "1.0.0" }');
       write(`node_modules/${name}/dist/index.js`);
@@ -106,6 +107,7 @@ describe('node_modules', () => {
     expect(commandFor('test')).toBe('install --no-save --include=dev');
     install('linter');
     remove('node_modules/.cache');
+    remove('node_modules/$app');
     expect([commandFor('start'), commandFor('test')]).toEqual(['nothing', 'nothing']);
   });
 

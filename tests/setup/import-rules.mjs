@@ -135,7 +135,6 @@ const aliases = {
  */
 export function resolveImport(from, specifier) {
   if (specifier === '#more-protocols') return 'protocols/more.ts';
-  if (specifier.startsWith('$lib/')) return `src/lib/${specifier.slice('$lib/'.length)}`;
   for (const [alias, folder] of Object.entries(aliases)) {
     if (specifier.startsWith(alias)) return folder + specifier.slice(alias.length);
   }

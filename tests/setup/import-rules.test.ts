@@ -45,7 +45,7 @@ test.each([
   ['protocols/raft/replica.ts', '../shared/contract/ids.ts'],
   ['protocols/raft/faults/bugs.ts', '#protocols/raft/rules.ts'],
   ['src/lib/ui/screens/room/a.ts', '../../base/kit/keys.ts'],
-  ['src/routes/+page.svelte', '$lib/ui/base/kit/keys.ts'],
+  ['src/routes/+page.svelte', '../lib/ui/base/kit/keys.ts'],
 ])('%s must spell %s in another way', (from, specifier) => {
   expect(specifierProblem(from, specifier)).toMatch(/^write /);
 });

@@ -9,7 +9,7 @@ import { projectRoot } from '../setup/files.mjs';
 import { hideCheckoutFields } from '../setup/manifest.mjs';
 import { ensureNode } from '../setup/node-version.mjs';
 import { ensurePackages, recordInstalledPackageFiles } from '../setup/packages.mjs';
-import { exitWithError, runSetupStage } from '../setup/terminal.mjs';
+import { exitWithError, runQuietly, runSetupStage } from '../setup/terminal.mjs';
 import { registerTypeScript } from '../setup/typescript.mjs';
 
 /** These options of the outer npm would reach ours, and keep it from installing the tools here. */
@@ -51,6 +51,12 @@ async function buildPackage() {
   if (isTarball) hideCheckoutFields();
 }
 
+function prepareCheckout() {
+  recordInstalledPackageFiles(projectRoot);
+  // Each installation deletes `node_modules/$app`, with the file that tsconfig.json extends.
+  runQuietly(process.execPath, ['node_modules/@sveltejs/kit/svelte-kit.js', 'sync']);
+}
+
 // npm names the source of a package in this variable. It has none when it installs the checkout's own dependencies.
 if (process.env['npm_package_resolved']) await buildPackage();
-else recordInstalledPackageFiles(projectRoot);
+else prepareCheckout();

@@ -24,7 +24,6 @@ const sources = [
   'LICENSE',
   'package.json',
   'package-lock.json',
-  'svelte.config.js',
   'vite.config.ts',
 ];
 
@@ -47,7 +46,7 @@ export function computeBuildVersion() {
 export function isBuildCurrent() {
   const versionFile = 'build/_app/version.json';
   // The server's loader needs the tsconfig.json that a build generates.
-  const results = ['build/index.html.br', versionFile, '.svelte-kit/tsconfig.json'];
+  const results = ['build/index.html.br', versionFile, 'node_modules/$app/tsconfig.json'];
   const isComplete = results.every((file) => existsSync(join(projectRoot, file)));
   return isComplete && versionIn(versionFile) === computeBuildVersion();
 }

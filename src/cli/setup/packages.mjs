@@ -64,8 +64,8 @@ export function recordInstalledPackageFiles(project) {
   /** @type {(folder: string) => string[]} */
   const filesIn = (folder) =>
     readdirSync(join(project, folder), { withFileTypes: true })
-      // Skip hidden entries other than `.bin`, because tools keep their caches there.
-      .filter(({ name }) => !name.startsWith('.') || name === '.bin')
+      // Skip hidden entries other than `.bin`, because tools keep their caches there. SvelteKit generates `$app`.
+      .filter(({ name }) => !/^[.$]/.test(name) || name === '.bin')
       .flatMap((entry) => {
         const path = `${folder}/${entry.name}`;
         return entry.isDirectory() ? filesIn(path) : [path];

@@ -114,6 +114,9 @@ test(
     await reader.waitForFunction(() => 'synod' in globalThis);
     await upgrade(site, ben);
 
+    // The router asks for the version when a tab gets the focus. That must not reload a tab in a room.
+    await ana.evaluate(() => dispatchEvent(new Event('focus')));
+
     // The code of a page that is gone comes with a reload.
     await followLink(reader, '#/generals');
     await expect(reader.locator('meta[name=version]')).toHaveAttribute('content', nextVersion);

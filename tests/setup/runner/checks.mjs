@@ -72,7 +72,7 @@ export async function runLint(options) {
  */
 export async function syncSvelteKit({ stages }) {
   const needsTypes = stages.includes('types') || stages.includes('lint');
-  if (!needsTypes && existsSync(join(projectRoot, '.svelte-kit/tsconfig.json'))) return true;
+  if (!needsTypes && existsSync(join(projectRoot, 'node_modules/$app/tsconfig.json'))) return true;
   return run([packageProgram('@sveltejs/kit/svelte-kit.js'), 'sync'], 'after a failure');
 }
 

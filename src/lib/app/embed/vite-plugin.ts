@@ -26,12 +26,10 @@ export function embedPlugin(): Plugin {
   let chunk: string | null = null;
   return {
     name: 'synod-embed',
+    // SvelteKit also builds a server and the service worker.
+    applyToEnvironment: ({ name }) => name === 'client',
     buildStart() {
-      // Emit the chunk only in the client build. SvelteKit also runs a server build.
-      const { command, consumer } = this.environment.config;
-      if (command === 'build' && consumer === 'client') {
-        chunk = this.emitFile({ type: 'chunk', id: entry });
-      }
+      if (this.environment.mode === 'build') chunk = this.emitFile({ type: 'chunk', id: entry });
     },
     generateBundle: {
       // Run after Vite's own plugins, because they determine each chunk's style sheets.

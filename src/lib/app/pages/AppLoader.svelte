@@ -29,8 +29,8 @@
     ready.onStanding = (standing) => upgradeMonitor.setRoomStatus(standing);
     ready.onEntered = (code, hash) => {
       // A demo tab's URL is single-use, so replace its history entry to keep Back from returning to it.
-      const replaceState = isDemoStart(page.route.id);
-      if (page.params.code !== code) void goto(hash, { replaceState });
+      const replace = isDemoStart(page.route.id);
+      if (page.params.code !== code) void goto(hash, { replace });
     };
     const discovery = ready.rendezvous.discover();
     // A page opened as localhost must ask the server for an address that others can open.

@@ -40,7 +40,7 @@
       if (!screen) return;
       if (isRemoteInvitation(page.url.hash)) screen.seatChoice.setRemote(true);
       screen.facilitatorActions.askPairing(deviceCode);
-      void goto(withoutDeviceCode(page.url.hash), { replaceState: true });
+      void goto(withoutDeviceCode(page.url.hash), { replace: true });
     });
   });
 

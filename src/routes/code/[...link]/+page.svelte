@@ -6,7 +6,7 @@
   import { getAppContext } from '#app/shell/app-context.ts';
 
   const rooms = fileRoomsOf(getAppContext());
-  const inPlace = { replaceState: true, keepFocus: true, noScroll: true };
+  const inPlace = { replace: true, reset: false };
 </script>
 
 <CodePage payload={page.params.link ?? ''} onLeaveLink={() => goto('#/code', inPlace)} {rooms} />

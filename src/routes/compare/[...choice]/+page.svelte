@@ -8,7 +8,7 @@
   } from '#features/reference/explore/comparison/side-by-side.ts';
 
   const comparison = $derived(parseComparisonPath(page.params.choice ?? ''));
-  const inPlace = { replaceState: true, keepFocus: true, noScroll: true };
+  const inPlace = { replace: true, reset: false };
 </script>
 
 <SideBySide {comparison} onChange={(next) => void goto(comparisonAddress(next), inPlace)} />

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { navigating, updated } from '$app/state';
+  import { onMissingChunk } from '#runtime/version/missing-chunks.ts';
   import { scheduleOfflineCopy } from '#runtime/version/offline-copy.ts';
   import { upgradeMonitor } from './upgrade-monitor.svelte.ts';
   import UpgradeNote from './UpgradeNote.svelte';
@@ -9,11 +10,16 @@
   onMount(scheduleOfflineCopy);
   onMount(() => upgradeMonitor.watch());
 
+  /** The page to which the tab was navigating when some code did not load. */
+  let missingPage = $state<string>();
+  onMount(() => onMissingChunk(() => (missingPage = navigating.to?.url.href)));
+
   // If an upgrade has removed the next page's code, SvelteKit falls back to a full navigation. But browsers do not
-  // reload when only the hash changes, so we reload explicitly.
+  // reload when only the hash changes, so we reload explicitly. `updated` alone is no reason for that: SvelteKit also
+  // sets it when a tab gets the focus, and the tab may be in a room.
   $effect(() => {
-    if (!updated.current) return;
-    if (navigating.to) history.replaceState(history.state, '', navigating.to.url);
+    if (!updated.current || !missingPage || missingPage !== navigating.to?.url.href) return;
+    history.replaceState(history.state, '', missingPage);
     location.reload();
   });
 </script>

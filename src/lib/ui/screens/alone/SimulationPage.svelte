@@ -1,5 +1,6 @@
 <script lang="ts">
-  import { replaceState } from '$app/navigation';
+  import { goto } from '$app/navigation';
+  import { navigating } from '$app/state';
   import { tabStorage } from '#runtime/platform/site-data.ts';
   import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
   import { keepRun, keptRunAt } from './kept-runs.ts';
@@ -24,6 +25,7 @@
   /** The address at which the run was opened, and that under which it is kept now. */
   let firstAddress = '';
   let address = '';
+  const addressOnly = { shallow: true, replace: true };
 
   $effect(() => {
     const opened = (cluster = new SimulatedCluster());
@@ -55,15 +57,17 @@
       scriptLinkOf({ ...timeline.storedScript, title: scenario.title });
     // Debounce the update, because browsers rate-limit `replaceState`.
     const timer = setTimeout(() => {
+      // `goto` would cancel the navigation to another page.
+      if (navigating.to) return;
       keep(cluster, link || `#/run/${tabOnlyVersion}/${Date.now()}`);
-      replaceState(address, {});
+      void goto(address, addressOnly);
     }, 400);
     return () => clearTimeout(timer);
   });
 
-  function leave(): void {
+  async function leave(): Promise<void> {
     // The player of a saved run comes back without a navigation.
-    if (cluster?.epochs[0]?.script.world.past) replaceState(firstAddress, {});
+    if (cluster?.epochs[0]?.script.world.past) await goto(firstAddress, addressOnly);
     onClose();
   }
 </script>

@@ -27,7 +27,7 @@
     const isLeaving = navigating.to && navigating.to.url.hash !== shownAddress;
     if (isLeaving || address === shownAddress) return;
     shownAddress = address;
-    void goto(address, { replaceState: true, keepFocus: true, noScroll: true });
+    void goto(address, { replace: true, reset: false });
   }
 
   async function open(lesson: Lesson, linked = '') {

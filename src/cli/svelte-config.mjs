@@ -1,14 +1,15 @@
+/** The options of Svelte and SvelteKit, for vite.config.ts. */
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import adapter from '@sveltejs/adapter-static';
-import { computeBuildVersion } from './src/cli/setup/build.mjs';
-import { listFilesUnder } from './src/cli/setup/files.mjs';
-import { withBlockedScriptNote } from './src/lib/runtime/version/blocked-script.mjs';
-import { browserCheckHash, withBrowserCheck } from './src/lib/runtime/version/browsers.mjs';
+import { computeBuildVersion } from './setup/build.mjs';
+import { listFilesUnder } from './setup/files.mjs';
+import { withBlockedScriptNote } from '#runtime/version/blocked-script.mjs';
+import { browserCheckHash, withBrowserCheck } from '#runtime/version/browsers.mjs';
 
 const page = 'build/index.html';
 const version = computeBuildVersion();
-const toFiles = adapter({ fallback: 'index.html' });
+const toFiles = adapter();
 
 /** @param {string} html */
 const hashesOf = (html) =>
@@ -51,7 +52,7 @@ const anyPath = {
   },
 };
 
-/** @type {import('@sveltejs/kit').Config} */
+/** @type {import('@sveltejs/kit/vite').Config} */
 export default {
   compilerOptions: {
     runes: true,
@@ -59,33 +60,32 @@ export default {
     warningFilter: ({ code }) =>
       !['const_tag_deprecated', 'class_directive_deprecated'].includes(code),
   },
-  kit: {
-    adapter: anyPath,
-    router: { type: 'hash' },
-    paths: { relative: true },
-    version: { name: version },
-    // The page chooses the moment: src/lib/runtime/version/offline-copy.ts.
-    serviceWorker: { register: false },
-    // The policy is in a meta element, so it works on any static host. Names and traces of strangers are drawn as text.
-    // If one ever became markup, it could run no script, and could contact only signaling servers.
-    csp: {
-      mode: 'hash',
-      directives: {
-        'default-src': ['none'],
-        'script-src': ['self', browserCheckHash, ...hashesOf(readFileSync('src/app.html', 'utf8'))],
-        'worker-src': ['self'],
-        // Svelte sets style attributes.
-        'style-src': ['self', 'unsafe-inline'],
-        'img-src': ['self', 'data:'],
-        // The silent video that keeps a phone awake over plain http.
-        'media-src': ['self'],
-        'font-src': ['self'],
-        'manifest-src': ['self'],
-        // A page on a static host may use any signaling server.
-        'connect-src': ['self', 'http:', 'https:', 'ws:', 'wss:'],
-        'base-uri': ['none'],
-        'form-action': ['none'],
-      },
+  adapter: anyPath,
+  router: { type: 'hash' },
+  paths: { relative: true },
+  // The page looks for upgrades itself: src/lib/ui/base/upgrade.
+  version: { name: version, pollInterval: 0 },
+  // The page chooses the moment: src/lib/runtime/version/offline-copy.ts.
+  serviceWorker: { register: false },
+  // The policy is in a meta element, so it works on any static host. Names and traces of strangers are drawn as text.
+  // If one ever became markup, it could run no script, and could contact only signaling servers.
+  csp: {
+    mode: 'hash',
+    directives: {
+      'default-src': ['none'],
+      'script-src': ['self', browserCheckHash, ...hashesOf(readFileSync('src/app.html', 'utf8'))],
+      'worker-src': ['self'],
+      // Svelte sets style attributes.
+      'style-src': ['self', 'unsafe-inline'],
+      'img-src': ['self', 'data:'],
+      // The silent video that keeps a phone awake over plain http.
+      'media-src': ['self'],
+      'font-src': ['self'],
+      'manifest-src': ['self'],
+      // A page on a static host may use any signaling server.
+      'connect-src': ['self', 'http:', 'https:', 'ws:', 'wss:'],
+      'base-uri': ['none'],
+      'form-action': ['none'],
     },
   },
 };

@@ -32,6 +32,17 @@ function listFiles() {
 }
 
 /**
+ * SvelteKit begins the service worker with a global that it does not use here, and that names the version. The script
+ * must stay the same from version to version: src/lib/runtime/version/offline-copy.ts.
+ */
+function removeVersionFromServiceWorker() {
+  const file = 'build/service-worker.js';
+  const script = readFileSync(file, 'utf8').replace(/^globalThis\.__sveltekit_\w+=\{.*?\};/, '');
+  if (script.includes(version)) throw new Error('SvelteKit’s service worker has changed.');
+  writeFileSync(file, script);
+}
+
+/**
  * One page that routes in the browser by the address's hash. SvelteKit's fallback page looks for its files at the
  * host's root. This adapter makes those addresses relative, so the page works under any path.
  */
@@ -49,6 +60,7 @@ const anyPath = {
       hashes.reduce((html, [before = '', after = '']) => html.replace(before, after), moved),
     );
     listFiles();
+    removeVersionFromServiceWorker();
   },
 };
 

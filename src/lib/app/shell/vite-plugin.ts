@@ -45,6 +45,12 @@ const chunkNames = ['first', 'small', 'common', 'protocols', 'app', 'hall', 'roo
 /** `embed.html` must load neither the router nor room code, so the part of each chunk that it uses is split off. */
 const embedRoots = ['src/lib/app/embed/main.ts'];
 
+/** SvelteKit puts the page's path into this module, and must do so before the router's chunk runs and reads it. */
+const payloadGroup = {
+  name: 'payload',
+  test: /[\\/]kit[\\/]src[\\/]runtime[\\/]client[\\/]payload\.js$/,
+};
+
 /** The modules at the paths `roots`, and all modules reachable from them through `next`. */
 function reachedFrom(roots: readonly string[], next: (id: string) => string[]): Set<string> {
   const reached = new Set(roots.map((path) => normalizePath(resolve(path))));
@@ -86,6 +92,9 @@ export function chunkSplittingPlugin(): Plugin {
       modulesOf.set('common', new Set(inHall));
       embedded = reachedFrom(embedRoots, allImports);
     },
-    outputOptions: (options) => ({ ...options, codeSplitting: { groups } }),
+    outputOptions: (options) => ({
+      ...options,
+      codeSplitting: { groups: [payloadGroup, ...groups] },
+    }),
   };
 }

@@ -32,8 +32,9 @@ function comparePictures(beforeBytes: Buffer, afterBytes: Buffer, file: string):
   const before = sideBySide([pictures[0]], width, height);
   const after = sideBySide([pictures[1]], width, height);
   const changes = new PNG({ width, height });
-  const options = { threshold: colourThreshold };
-  const pixels = diff(before.data, after.data, changes.data, width, height, options);
+  const result = diff(before, after, { threshold: colourThreshold, output: changes });
+  // Both have the same size, so they are always compared.
+  const pixels = result.kind === 'compared' ? result.count : width * height;
   if (pixels === 0) return 0;
   const all = sideBySide([before, after, changes], width, height);
   // Trying every filter on every line would take most of the time.

@@ -66,12 +66,7 @@ const anyPath = {
 
 /** @type {import('@sveltejs/kit/vite').Config} */
 export default {
-  compilerOptions: {
-    runes: true,
-    // Our components use `{@const}` and `class:`, which work in all of Svelte 5.
-    warningFilter: ({ code }) =>
-      !['const_tag_deprecated', 'class_directive_deprecated'].includes(code),
-  },
+  compilerOptions: { runes: true },
   adapter: anyPath,
   router: { type: 'hash' },
   paths: { relative: true },

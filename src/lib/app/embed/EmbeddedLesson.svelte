@@ -11,7 +11,7 @@
 </script>
 
 {#if lesson}
-  {@const { step, problem } = parseLinkedStep(lesson, linkedStep)}
+  {const { step, problem } = $derived(parseLinkedStep(lesson, linkedStep))}
   {#await SimulatedLesson.open(lesson, Math.floor(Math.random() * 2 ** 30), step)}
     <p class="entering" role="status">Loading the lesson…</p>
   {:then played}

@@ -18,7 +18,7 @@
     {#each demos as demo, i (demo.protocol)}
       <button
         type="button"
-        class:primary={i === 0}
+        class={{ primary: i === 0 }}
         onclick={() => runDemoWithBots(appContext, demo)}
       >
         <Text value="Run {demo.title} with {demo.sketch.seats - 1} bots" />

@@ -88,7 +88,7 @@
     />
   </p>
 {:else if selected.type !== 'outside' && screen && memberCode}
-  {@const mayWipe = !watching && app.screens.chosen === 0}
+  {const mayWipe = $derived(!watching && app.screens.chosen === 0)}
   {#if isStarting}
     <StartingReplicas
       awaitedTabs={app.tabs.awaitedTabs}

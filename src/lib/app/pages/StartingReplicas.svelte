@@ -24,7 +24,7 @@
   <div class="stack loose">
     <Wordmark />
     <h1>Starting the replicas…</h1>
-    <p class:soft={!isOpenerSilent} role="status"><Text value={status} /></p>
+    <p class={{ soft: !isOpenerSilent }} role="status"><Text value={status} /></p>
     <progress aria-label="Starting"></progress>
     {#if isOpenerSilent && onShowLobby}
       <button type="button" onclick={onShowLobby}>Go on without it</button>

@@ -272,7 +272,7 @@
     </Lobby>
   {/if}
   {#if isFacilitator && lessons}
-    {@const { controls } = lessons}
+    {const { controls } = $derived(lessons)}
     <ClickerKeys
       {controls}
       isOn={isSplit || lessons.isOn || controls.status?.nextRefusal === null}

@@ -142,7 +142,7 @@
     />
   </Wall>
 {:else if content.type === 'lesson' && lessons && lesson}
-  {@const { presenterName, isPresenter } = lessons}
+  {const { presenterName, isPresenter } = $derived(lessons)}
   <LessonSlide
     view={lesson}
     actions={lessons}

@@ -126,7 +126,7 @@
     {/if}
   {/snippet}
   {#snippet seatActions(seat: SeatView)}
-    {@const openInTab = openInTabButtonOf(app, view, seat)}
+    {const openInTab = $derived(openInTabButtonOf(app, view, seat))}
     {#if openInTab}
       <button type="button" onclick={openInTab.onPress}>
         <Icon name="open" /><Text value={openInTab.label} />

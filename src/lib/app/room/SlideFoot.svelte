@@ -45,7 +45,7 @@
 
 <Menu label="Menu" icon="menu" {waiting} opensUp>
   {#if lessons?.controller}
-    {@const { controls } = lessons}
+    {const { controls } = $derived(lessons)}
     <MenuGroup title="Now">
       {#if status}<StepCommandButtons {controls} {status} />{/if}
       {#if lessons.view && !isWall}<NotesButton {lessons} />{/if}
@@ -73,7 +73,7 @@
 </Menu>
 {@render children?.()}
 {#if lessons?.controller}
-  {@const { controls } = lessons}
+  {const { controls } = $derived(lessons)}
   <!-- A lesson cannot advance without its presenter, so offer to take over. -->
   {#if mayTakeOver && controls.isOwnerGone}{@render takeOver()}
   {:else if status}<PresenterButtons

@@ -39,7 +39,7 @@
 {#snippet orders(number: number)}<GroupMembers {number} {split} {actions} />{/snippet}
 
 {#snippet commands(status: PresenterStatus, wanted: StepCommand)}
-  {@const available = status.available.filter((type) => type === wanted)}
+  {const available = $derived(status.available.filter((type) => type === wanted))}
   {#if lessons}<StepCommandButtons
       controls={lessons.controls}
       status={{ ...status, available }}
@@ -57,8 +57,7 @@
   {#if header.facilitator && split.plan}
     <PeopleButton />
     <button
-      class:back={!agendaStatus}
-      class:primary={!agendaStatus && !split.plan.isGathering}
+      class={{ back: !agendaStatus, primary: !agendaStatus && !split.plan.isGathering }}
       type="button"
       onclick={actions.callBack}
     >

@@ -11,10 +11,10 @@
   <p class="small"><strong>The log</strong> <span class="soft">A dot is a copy.</span></p>
   <ol aria-label="The log">
     {#each entries as { index, term, word, copies, isCommitted } (`${term}/${index}`)}
-      <li class:open={!isCommitted} style:--copy={valueColour(word)}>
+      <li class={{ open: !isCommitted }} style:--copy={valueColour(word)}>
         <code class="ellipsis" translate="no">{word}</code>
         <span class="row">
-          {#each copies as has, i (i)}<i class:has></i>{/each}
+          {#each copies as has, i (i)}<i class={{ has }}></i>{/each}
           <span class="unseen">
             <Text value="{copies.filter(Boolean).length} of {copies.length} copies," />
           </span>

@@ -51,14 +51,14 @@
 
 <div class="ring" bind:clientWidth={ring.width} bind:clientHeight={ring.height}>
   {#if ring.isReady}
-    {@const {
+    {const {
       placeOf,
       layout: { radius, fonts },
-    } = ring}
+    } = $derived(ring)}
     <svg aria-hidden="true"><RingLinks {seats} {placeOf} {radius} /></svg>
     {#each seats as seat, i (seat.id)}
-      {@const { x, y, label, crown } = placeOf.get(seat.id) as RingPlace}
-      {@const look = ring.lookOf(seat.id)}
+      {const { x, y, label, crown } = $derived(placeOf.get(seat.id) as RingPlace)}
+      {const look = $derived(ring.lookOf(seat.id))}
       <button
         type="button"
         style:left="{x}px"

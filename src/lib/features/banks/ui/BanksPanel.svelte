@@ -25,7 +25,7 @@
       <b class="across"><Text value={name} /></b>
       <small class="across"><Text value={note} /></small>
       {#each accounts as { name, balance, isHeld, freedBy }, i (i)}
-        <div class="account" class:held={isHeld} class:freed={freedBy}>
+        <div class={['account', { held: isHeld, freed: freedBy }]}>
           <b class="owner" translate="no">{name}</b>
           <span class="coins">
             {#each { length: coinsOf(balance) }}<i></i>{/each}

@@ -72,16 +72,18 @@
   </div>
   <!-- This button is never removed or moved, so it stays under the thumb and keeps the keyboard focus. -->
   <button
-    class="print"
-    class:primary={!isBusy && !isWaiting}
-    class:soft={isBusy}
+    class={['print', { primary: !isBusy && !isWaiting, soft: isBusy }]}
     type="button"
     aria-disabled={isBusy}
     onclick={onPrint}
   >
     <Text value={isWaiting ? 'Stop waiting' : 'Print my page'} />
   </button>
-  <button class="lever" class:primary={sleepState === 'asleep'} type="button" onclick={toggleSleep}>
+  <button
+    class={['lever', { primary: sleepState === 'asleep' }]}
+    type="button"
+    onclick={toggleSleep}
+  >
     <Icon name={sleepState === 'off' ? 'pause' : 'play'} /><Text value={sleepLabels[sleepState]} />
   </button>
   {#if lackOfRoom}<p class="tone-fail small" role="alert"><Text value={lackOfRoom} /></p>{/if}

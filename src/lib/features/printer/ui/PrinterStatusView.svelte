@@ -24,7 +24,7 @@
   const ignored = $derived(describeIgnoredSender(board, people));
 </script>
 
-<div class="printer" class:wall={isWall} {@attach isWall && fitToHeight}>
+<div class={['printer', { wall: isWall }]} {@attach isWall && fitToHeight}>
   {#if ignored}<p class="tone-fail" role="alert"><Text value={ignored} /></p>{/if}
   <PrintedPages panel={paper} />
   <p class="waiting number"><Text value={waiting} /></p>

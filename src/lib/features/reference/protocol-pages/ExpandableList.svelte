@@ -31,7 +31,7 @@
     onclick={() => (isOpen = !isOpen)}
   >
     <span><Text value={isOpen ? `Fewer ${noun}` : `All ${items.length} ${noun}`} /></span>
-    <span class="turn" class:open={isOpen}><Icon name="down" size={14} /></span>
+    <span class={['turn', { open: isOpen }]}><Icon name="down" size={14} /></span>
   </button>
 {/if}
 

@@ -20,7 +20,7 @@
 </script>
 
 {#snippet row({ href, title, remark, lesson }: ArticleLink)}
-  {@const completion = lesson && lessonCompletionOf(lesson, progress)}
+  {const completion = $derived(lesson && lessonCompletionOf(lesson, progress))}
   <a class="row loose" {href}>
     {#if completion}<CompletionIcon {completion} />{/if}
     <span class="words">

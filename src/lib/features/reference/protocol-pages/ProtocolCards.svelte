@@ -22,7 +22,7 @@
       <h3 class="small soft"><Text value={group.title} /></h3>
       <ul>
         {#each group.families as family (family.title)}
-          {@const { name } = family.forms[0]}
+          {const { name } = $derived(family.forms[0])}
           <li>
             <a href={protocolAddress(name)}>
               <ClusterSketch sketch={clusterSketchOf(family)} />

@@ -53,7 +53,7 @@
     {#each notice.choices as choice, i (choice.id)}
       <li class="stack tight">
         <button
-          class:primary={i === 0 && offers.length === 0 && !isWaiting}
+          class={{ primary: i === 0 && offers.length === 0 && !isWaiting }}
           type="button"
           disabled={busy}
           onclick={() => (choice.id === 'reload' ? location.reload() : onChoose(choice.id))}

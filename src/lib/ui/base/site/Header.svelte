@@ -18,7 +18,7 @@
 <header>
   <!-- The skip link is a button, because the router uses the part of the URL after #. -->
   <button class="skip primary" type="button" onclick={onSkip}>Skip to the content</button>
-  <div class="page-width" class:wide={isWide}>
+  <div class={['page-width', { wide: isWide }]}>
     <a class="home" href="#/" translate="no"><Wordmark /></a>
     <nav aria-label="Site">
       {#each siteSections as { id, title } (id)}

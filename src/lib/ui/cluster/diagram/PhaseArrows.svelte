@@ -42,7 +42,7 @@
   </marker>
   <marker id="{id}-lost" overflow="visible"><path class="cross" d="M-2-2 2 2M-2 2 2-2" /></marker>
   {#each lanes as { isDotted }, lane (lane)}
-    <line class="lane" class:dotted={isDotted} {...line({ from: lane, to: lane })} />
+    <line class={['lane', { dotted: isDotted }]} {...line({ from: lane, to: lane })} />
   {/each}
   {#each arrows as arrow, i (i)}
     <line

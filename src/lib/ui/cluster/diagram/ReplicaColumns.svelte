@@ -122,10 +122,9 @@
     />
   {/each}
   {#each arrows as point (point.id)}
-    {@const cause = point.cause ?? point}
+    {const cause = $derived(point.cause ?? point)}
     <line
-      class="arrow {relationOfArrow(cause, point)}"
-      class:answer={answers(point)}
+      class={['arrow', relationOfArrow(cause, point), { answer: answers(point) }]}
       x1={x(cause.seat)}
       y1={y(cause.row)}
       x2={x(point.seat)}

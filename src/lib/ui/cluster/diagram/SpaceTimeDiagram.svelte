@@ -92,7 +92,7 @@
   }
 </script>
 
-<div class="diagram" class:panel={!onClose} class:details={chosen !== null}>
+<div class={['diagram', { panel: !onClose, details: chosen !== null }]}>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (a region that
            scrolls must be reachable by keyboard; its keys move between steps) -->
   <section
@@ -108,9 +108,8 @@
     <div class="names" style:width="{columns.width}px" style:--column="{columns.step}px">
       {#each seats as seat (seat.id)}
         <span
-          class="small ellipsis"
+          class={['small ellipsis', { mine: seat.mine }]}
           translate="no"
-          class:mine={seat.mine}
           style:left="{columns.x.get(seat.id)}px"
         >
           {seat.name}

@@ -33,7 +33,7 @@
   </thead>
   <tbody>
     {#each fields as { label, was, is } (label)}
-      <tr class:changed={was !== is}>
+      <tr class={{ changed: was !== is }}>
         <th scope="row">{label}</th>
         <td>{was}</td>
         <td>{was === is ? 'the same' : is}</td>

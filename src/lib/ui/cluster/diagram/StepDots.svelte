@@ -28,7 +28,7 @@
 </script>
 
 {#each named as { id, seat, row, sent } (id)}
-  {@const side = x(seat) > (width + timeColumnWidth) / 2 ? -1 : 1}
+  {const side = $derived(x(seat) > (width + timeColumnWidth) / 2 ? -1 : 1)}
   <text
     translate="no"
     x={x(seat) + 11 * side}
@@ -40,8 +40,7 @@
 {/each}
 {#each points as point (point.id)}
   <circle
-    class="point {relation(point)}"
-    class:machine={!point.event}
+    class={['point', relation(point), { machine: !point.event }]}
     cx={x(point.seat)}
     cy={y(point.row)}
     r={point === chosen ? 8 : 5.5}

@@ -37,7 +37,7 @@
       <time class="number small" style:width="{timeColumnWidth}px">
         <Text value={time === rows[i - 1]?.time ? '' : time} />
       </time>
-      <span class="words small" class:unseen={left === null} style:left="{left ?? 0}px">
+      <span class={['words small', { unseen: left === null }]} style:left="{left ?? 0}px">
         {#each all as point (point.id)}
           <button type="button" aria-pressed={point === chosen} onclick={() => onChoose(point)}>
             {#each describeStep(point, context) as { text, tone }, i (i)}

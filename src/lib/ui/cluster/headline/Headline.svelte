@@ -98,15 +98,10 @@
   });
 </script>
 
-<div
-  class="headline"
-  class:wall={isWall}
-  class:covered={slowWrite}
-  {@attach !isWall && fitToHeight}
->
+<div class={['headline', { wall: isWall, covered: slowWrite }]} {@attach !isWall && fitToHeight}>
   <!-- Phases change too fast to be read aloud, so they are outside the status. -->
   {#if slowWrite}
-    {@const { title, remark, names } = phaseCaptionOf(slowWrite, picture)}
+    {const { title, remark, names } = $derived(phaseCaptionOf(slowWrite, picture))}
     <div class="phase">
       <p class="title"><Text value={title} /></p>
       <p class="reason"><Text value={remark} /></p>

@@ -12,7 +12,7 @@
 
 <ol aria-label="Phases">
   {#each names as name, i (i)}
-    <li class:done={i < current} aria-current={i === current ? 'step' : undefined}>
+    <li class={{ done: i < current }} aria-current={i === current ? 'step' : undefined}>
       <span><Text value={name} /></span>
     </li>
   {/each}

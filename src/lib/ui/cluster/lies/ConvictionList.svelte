@@ -28,13 +28,14 @@
 
 <ul aria-label="Convictions">
   {#each convictions as conviction (conviction.id)}
-    {@const { accused, name, mine, kind, title, story, claim, statements, publicKey } = conviction}
+    {const { accused, name, mine, kind, title, story, claim, statements, publicKey } =
+      $derived(conviction)}
     <li>
       <p class="title"><Text value="{name}{mine ? ' (you)' : ''} signed {title}" /></p>
       {#if !effect && story !== ''}<p><Text value={story} /></p>{/if}
       <div class="statements">
         {#each conviction.versions as version, i (i)}
-          {@const subject = statements[i]?.subject}
+          {const subject = $derived(statements[i]?.subject)}
           {#if i > 0}<span class="differs" role="img" aria-label="contradicts">≠</span>{/if}
           <div class="card">
             {#if version.to.length > 0}

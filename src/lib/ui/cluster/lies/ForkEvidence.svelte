@@ -27,7 +27,7 @@
       <p class="soft">Signed by</p>
       <ul>
         {#each ledger.signers as signer (signer.id)}
-          <li class:both={both.includes(signer.id)}>
+          <li class={{ both: both.includes(signer.id) }}>
             <Text value="{signer.name}{both.includes(signer.id) ? ', signed both' : ''}" />
           </li>
         {/each}

@@ -64,7 +64,7 @@
 </script>
 
 {#snippet card({ id, title, forecast, isProvable }: LieMenuItem, radioName: string)}
-  <label class:chosen={id === what}>
+  <label class={{ chosen: id === what }}>
     <input
       type="radio"
       name={radioName}

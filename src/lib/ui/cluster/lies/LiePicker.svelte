@@ -43,8 +43,8 @@
   {#await loading}
     <p class="small soft" role="status">Loading the lies…</p>
   {:then menu}
-    {@const { n, f, otherLiars } = liar}
-    {@const [first] = menu({ n, f, liarCount: otherLiars + 1, isLeader: wasLeader })}
+    {const { n, f, otherLiars } = $derived(liar)}
+    {const [first] = $derived(menu({ n, f, liarCount: otherLiars + 1, isLeader: wasLeader }))}
     {#if first?.tellsWords && liar.others.length > 1 && !showsMenu}
       <TwoWords lie={first} {liar} leader={terms.roles.leader} {onBehave} onOtherLies={showMenu} />
     {:else if first}

@@ -34,7 +34,7 @@
 </script>
 
 <section class="stack" aria-label="My lies">
-  <p class="status" class:tone-fail={liar.isDeclared}><Text value={status} /></p>
+  <p class={['status', { 'tone-fail': liar.isDeclared }]}><Text value={status} /></p>
   {#each liar.lying as { what }, i (i)}
     <p><Text value={liar.titles[i]} /> <span class="soft" translate="no">({what})</span></p>
   {/each}

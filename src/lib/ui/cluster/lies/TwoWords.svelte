@@ -106,7 +106,9 @@
     {/each}
   {:else}
     {#each both as index (index)}
-      {@const names = liar.others.flatMap((one) => (wordIndexOf(one) === index ? one.name : []))}
+      {const names = $derived(
+        liar.others.flatMap((one) => (wordIndexOf(one) === index ? one.name : [])),
+      )}
       <p class="line">
         <span class="who half"><Text value="Tell {formatShortList(names, 3)}" /></span>
         <b class="word told" style:--colour={colourOf(words[index])}>

@@ -38,7 +38,7 @@
     <p>No leader has changed in this epoch. Crash the leader, and write.</p>
   {/if}
   {#each costs as cost (cost.title)}
-    <div class="stack tight" class:earlier={cost !== last}>
+    <div class={['stack tight', { earlier: cost !== last }]}>
       <h4>
         <Text value={cost.title} />
         <span class="small soft"><Text value={cost === last ? cost.era : 'earlier epoch'} /></span>

@@ -56,7 +56,7 @@
       <p class="number"><Text value={linearizability.text} /></p>
       <progress value={linearizability.share} aria-label="Checking"></progress>
     {:else if linearizability.state === 'done'}
-      {@const { icon, word } = looks[linearizability.verdict]}
+      {const { icon, word } = $derived(looks[linearizability.verdict])}
       <div class="verdict {linearizability.verdict}">
         <Icon name={icon} />
         <p><strong><Text value="{word}." /></strong> <Text value={linearizability.title} /></p>
@@ -67,7 +67,7 @@
     {#if linearizability.witness.length > 0}
       <ol class="number" aria-label="Operations that no order explains">
         {#each linearizability.witness as { id: place, who, moment, from, to, command, answer, count, isUnexplained } (place)}
-          <li class:unexplained={isUnexplained}>
+          <li class={{ unexplained: isUnexplained }}>
             <button
               class="quiet small when"
               type="button"

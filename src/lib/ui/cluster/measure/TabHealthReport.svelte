@@ -39,14 +39,14 @@
       />
     </dd>
     <dt>Connections made</dt>
-    <dd class:tone-unknown={vitals.connections >= connectionsMany}>
+    <dd class={{ 'tone-unknown': vitals.connections >= connectionsMany }}>
       <Text
         value="{vitals.connections} of
         500{vitals.connections >= connectionsMany ? ': reload this page soon' : ''}"
       />
     </dd>
     <dt>Steps not shown</dt>
-    <dd class:tone-unknown={vitals.traceGaps > 0}><Text value={vitals.traceGaps} /></dd>
+    <dd class={{ 'tone-unknown': vitals.traceGaps > 0 }}><Text value={vitals.traceGaps} /></dd>
   </dl>
 
   <section>

@@ -29,11 +29,11 @@
 
 {#snippet rows(some: readonly Field[])}
   {#each some as field (field.path.join('.'))}
-    {@const { name, content } = field}
+    {const { name, content } = $derived(field)}
     <li>
       {#if content.type === 'group'}
-        {@const key = field.path.join('.')}
-        {@const count = shown.get(key)}
+        {const key = $derived(field.path.join('.'))}
+        {const count = $derived(shown.get(key))}
         <div class="group">
           <button
             class="quiet"
@@ -49,7 +49,7 @@
               {#if content.summary}<Text value={content.summary} />{/if}
               {#if content.subject}<FieldValue content={content.subject} {reader} isBrief />{/if}
               {#if content.signers.length > 0}
-                {@const names = content.signers.map(reader.nameOf)}
+                {const names = $derived(content.signers.map(reader.nameOf))}
                 <span class="soft">
                   <Text value="signed by {formatShortList(names, names.length)}" />
                 </span>
@@ -75,7 +75,7 @@
           </ul>
         {/if}
       {:else}
-        <div class="field" class:editable={editor}>
+        <div class={['field', { editable: editor }]}>
           <span class="name" translate="no">{name}</span>
           <span class="value"><FieldValue {content} {reader} /></span>
           {@render editor?.(field)}

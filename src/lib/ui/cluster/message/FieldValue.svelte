@@ -24,7 +24,7 @@
 </script>
 
 {#if content.type === 'command'}
-  {@const batch = { command: moderatedCommand(content, reader.moderate) }}
+  {const batch = $derived({ command: moderatedCommand(content, reader.moderate) })}
   {#if isBrief}
     <LieValue version={batchLabelOf(batch)} />
   {:else}
@@ -36,7 +36,7 @@
     {/if}
   {/if}
 {:else if content.type === 'digest'}
-  {@const known = reader.digests.find(({ digest }) => content.value.startsWith(digest))}
+  {const known = $derived(reader.digests.find(({ digest }) => content.value.startsWith(digest)))}
   {#if !isBrief || !known?.batch}
     <code translate="no" title={content.value}>{shortDigest(content.value)}</code>
   {/if}

@@ -29,9 +29,7 @@
 </script>
 
 <table
-  class="small"
-  class:fixed={widthsPx}
-  class:centred={isCentred}
+  class={['small', { fixed: widthsPx, centred: isCentred }]}
   style:min-width={widthMinPx && `${widthMinPx}px`}
   {...rest}
 >
@@ -44,10 +42,10 @@
         {#if typeof column === 'string'}
           <th scope="col"><Text value={column} /></th>
         {:else}
-          {@const { name, liar, stale, above, below, isChosen } = column}
-          <th scope="col" class:wash-ok={isChosen}>
+          {const { name, liar, stale, above, below, isChosen } = $derived(column)}
+          <th scope="col" class={{ 'wash-ok': isChosen }}>
             {#if above}<small><Text value={above} /></small>{/if}
-            <b class:fresh={!stale} translate="no">{name}</b>{#if liar}<b class="tone-fail">
+            <b class={{ fresh: !stale }} translate="no">{name}</b>{#if liar}<b class="tone-fail">
                 , lies
               </b>{/if}
             {#if below}<small><Text value={below} /></small>{/if}

@@ -50,7 +50,7 @@
 
 <div class="scene" role="img" aria-label={describeScene(scene, featureUis).join(' ')}>
   {#if headline}<p><Text value={headline} /></p>{/if}
-  <div class="parts" class:detailed={hasFlow}>
+  <div class={['parts', { detailed: hasFlow }]}>
     {#if ring}
       <div class="column" style:--across={ring.width} style:--down={ring.height}>
         <Fitted size={ring}>
@@ -60,8 +60,7 @@
     {/if}
     {#each columns as column, i (i)}
       <div
-        class="column"
-        class:unless-phone={upright}
+        class={['column', { 'unless-phone': upright }]}
         style:--across={panelWeight * largest(column.map(({ size }) => size.width))}
         style:--down={column.reduce((all, { size }) => all + size.height, 0)}
       >

@@ -39,9 +39,9 @@
 <svg aria-hidden="true">
   {#each links as { a, b, fault }, i (i)}<line class={fault} {...line(a, b)} />{/each}
   {#each arrows as { points, isLie }, i (i)}
-    {@const shaft = points.slice(0, -1)}
-    {@const [before, last] = shaft.slice(-2)}
-    <g class="arrow" class:lie={isLie}>
+    {const shaft = $derived(points.slice(0, -1))}
+    {const [before, last] = $derived(shaft.slice(-2))}
+    <g class={['arrow', { lie: isLie }]}>
       <marker
         id="{head}-{i}"
         viewBox="0 0 4 4"

@@ -34,8 +34,7 @@
 </script>
 
 <div
-  class="ring"
-  class:split={sides.length > 1}
+  class={['ring', { split: sides.length > 1 }]}
   style:--disc="{discDiameter}em"
   style:--label="{labelWidthMax}em"
   style:--status="{statusWidthMax}em"
@@ -43,7 +42,7 @@
   style:max-width={hasArrows ? `${layout.width}em` : undefined}
 >
   {#each sides.length > 1 ? sides : [] as { left, width }, i (i)}
-    {@const next = sides[i + 1]}
+    {const next = $derived(sides[i + 1])}
     <div class="side" style:left="{left}%" style:width="{width}%">
       <Text value={distance?.sites[i] ?? ''} />
     </div>
@@ -61,16 +60,14 @@
       <div class="seat" style:left="{x}%" style:top="{y}%">
         <SceneNode {seat} />
         <div
-          class="label"
-          class:above={label.y + label.height < 0}
-          class:below={label.y > 0}
+          class={['label', { above: label.y + label.height < 0, below: label.y > 0 }]}
           style:height="{label.height.toFixed(2)}em"
           style:translate="calc({(label.x + label.width / 2).toFixed(2)}em - 50%) {label.y.toFixed(
             2,
           )}em"
         >
           <SceneSeatName {seat} />
-          <span class="status" class:fault={seat.liar || seat.condition !== 'running'}>
+          <span class={['status', { fault: seat.liar || seat.condition !== 'running' }]}>
             <Text value={sceneSeatStatusText(seat, ownSeatId())} />
           </span>
           {#each hasFacts ? seat.facts : [] as cell, i (i)}

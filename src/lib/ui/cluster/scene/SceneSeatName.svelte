@@ -13,8 +13,7 @@
 
 <svelte:element
   this={seat.isMarked ? 'mark' : 'b'}
-  class="name"
-  class:own={isOwn}
+  class={['name', { own: isOwn }]}
   translate="no"
   style:font-size="{type.toFixed(2)}em"
   style:max-width="min(100%, {(nameWidthMax / type).toFixed(2)}em)"

@@ -11,7 +11,7 @@
   const { text, isMine = false, hasDock = false }: Props = $props();
 </script>
 
-<bdi class="name ellipsis" class:mine={isMine} class:docked={hasDock}><Text value={text} /></bdi>
+<bdi class={['name ellipsis', { mine: isMine, docked: hasDock }]}><Text value={text} /></bdi>
 
 <style>
   .name {

@@ -53,7 +53,7 @@
   style:--crown="max({radii} * var(--r), {emMin}em)"
 >
   {#if liar}<span class="halo"></span>{/if}
-  <span class="body" class:mine={isMine}>
+  <span class={['body', { mine: isMine }]}>
     {#if symbol}
       <svg class="symbol" viewBox="-14 -14 28 28"><path d={symbolPaths[symbol]} /></svg>
     {:else}
@@ -68,7 +68,7 @@
       {#if pending}
         <span class="era odd" translate="no" style:background={pending.colour}>{pending.text}</span>
       {:else if era}
-        <span class="era" class:odd={era.colour} style:background={era.colour}>
+        <span class={['era', { odd: era.colour }]} style:background={era.colour}>
           <Text value={era.text} />
         </span>
       {/if}

@@ -21,8 +21,7 @@
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (the arrow keys reach all moments) -->
 <p
-  class={line.tone}
-  class:later={line.moment > position}
+  class={[line.tone, { later: line.moment > position }]}
   onmousedown={(event) => event.preventDefault()}
   onclick={({ defaultPrevented }) => defaultPrevented || showMoment(line.moment)}
 >

@@ -20,13 +20,12 @@
 
 {#if boxes > 0}
   <span
-    class="budget number"
-    class:past={usage.isPast}
+    class={['budget number', { past: usage.isPast }]}
     title="Fault budget: replicas declared faulty by their owners, or not reachable. This is no proof against them."
   >
     <span class="boxes" aria-hidden="true">
       {#each { length: boxes } as _, i (i)}
-        <i class={usage.spent[i] ?? 'free'} class:over={i >= usage.tolerated}>
+        <i class={[usage.spent[i] ?? 'free', { over: i >= usage.tolerated }]}>
           <Text
             value={usage.spent[i] === 'declared' ? '≠' : usage.spent[i] === 'away' ? '×' : ''}
           />

@@ -25,7 +25,7 @@
 </script>
 
 {#if fork}
-  {@const opening = isForkOfLogs(fork) ? 'A fork: replicas' : 'Replicas'}
+  {const opening = $derived(isForkOfLogs(fork) ? 'A fork: replicas' : 'Replicas')}
   <div class="wash-fail small" role="group" aria-label="Replicas disagree">
     <p>
       <strong><Text value="{opening} disagree on {describeForkPosition(fork)}." /></strong>

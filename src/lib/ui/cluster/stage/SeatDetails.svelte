@@ -47,7 +47,7 @@
 </script>
 
 <div class="stack loose" role="group" aria-label="About {seat.name}">
-  <p class:tone-unknown={seat.stale || seat.slow !== null}><Text value={heard} /></p>
+  <p class={{ 'tone-unknown': seat.stale || seat.slow !== null }}><Text value={heard} /></p>
   {#if seat.bot !== ''}<p><Text value="Nobody took this seat. It is held by {seat.bot}." /></p>{/if}
   {#if summary?.assumptionBroken}<p class="tone-fail">
       <strong>Stopped voting.</strong>

@@ -17,14 +17,13 @@
   const { isWall, head, notes, children, caption, isCaptionFirst = false, foot }: Props = $props();
 </script>
 
-<div class="slide" class:wall={isWall}>
+<div class={['slide', { wall: isWall }]}>
   {#if head}<header class="row wrap">{@render head()}</header>{/if}
   <main>
     {@render notes?.()}
     <div class="picture">{@render children()}</div>
     {#if caption}<section
-        class:dark={isWall}
-        class:first={isCaptionFirst && !isWall}
+        class={{ dark: isWall, first: isCaptionFirst && !isWall }}
         aria-label="Now"
         {@attach isWall && fitToHeight}
       >

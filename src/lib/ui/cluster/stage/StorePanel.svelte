@@ -54,11 +54,11 @@
         <code translate="no">put colour = teal</code>{/if}
     </p>
   {:else}
-    <table class:pairs={!now}>
+    <table class={{ pairs: !now }}>
       <caption class="unseen">
         <Text value="Keys and values as {store.holder} holds them, the newest first" />
       </caption>
-      <thead class:unseen={!now}>
+      <thead class={{ unseen: !now }}>
         <tr>
           <th scope="col">Key</th>
           <th scope="col"><Text value={now ? 'Then' : 'Value'} /></th>

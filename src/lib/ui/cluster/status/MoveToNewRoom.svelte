@@ -17,7 +17,12 @@
   let isOpen = $state(false);
 </script>
 
-<button class:primary={first} type="button" aria-haspopup="dialog" onclick={() => (isOpen = true)}>
+<button
+  class={{ primary: first }}
+  type="button"
+  aria-haspopup="dialog"
+  onclick={() => (isOpen = true)}
+>
   <Text value={first ? `${first.name} invites you to a new room` : 'Move to a new room'} />
 </button>
 

@@ -79,7 +79,7 @@
   </p>
 {/if}
 {#if freeze}
-  <p class="note row wrap" class:hand={isByHand} role="status">
+  <p class={['note row wrap', { hand: isByHand }]} role="status">
     <Icon name="snow" size={18} /><span class="number">
       <Text value="{freeze.title} {isWall ? '' : freeze.reason}" />
     </span>

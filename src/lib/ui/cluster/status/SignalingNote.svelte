@@ -19,7 +19,7 @@
   const hasReason = $derived(bad && signaling.text !== '');
 </script>
 
-<span class="note small" class:bad role="status" title={signaling.text}>
+<span class={['note small', { bad }]} role="status" title={signaling.text}>
   {#if bad}<Icon name="warning" size={16} />{/if}
   <span><Text value={words[signaling.state] + (hasReason ? ':' : '')} /></span>
   {#if hasReason}<span class="why"><Text value={signaling.text} /></span>{/if}

@@ -11,8 +11,9 @@
 </script>
 
 {#snippet stepper(by: 1 | -1, stops: 'events' | 'milestones', title: string, keys: string)}
-  {@const icons =
-    stops === 'events' ? (['earlier', 'later'] as const) : (['first', 'last'] as const)}
+  {const icons = $derived(
+    stops === 'events' ? (['earlier', 'later'] as const) : (['first', 'last'] as const),
+  )}
   <button
     class="tool"
     type="button"

@@ -57,7 +57,7 @@
   onmousedown={(event) => event.target instanceof HTMLInputElement || event.preventDefault()}
 >
   <PlaybackControls {timeTravel} />
-  <p class="number" class:has-note={isCoarse}>
+  <p class={['number', { 'has-note': isCoarse }]}>
     {#if status}
       {@render status()}
     {:else if !header}
@@ -68,8 +68,9 @@
         />
       </span>
     {:else if past}
-      {@const guide =
-        header.facilitation.facilitators.length > 1 ? 'A facilitator' : header.facilitatorName}
+      {const guide = $derived(
+        header.facilitation.facilitators.length > 1 ? 'A facilitator' : header.facilitatorName,
+      )}
       <b><Text value={formatAgo(now - timeTravel.position)} /></b>
       <span>
         <Text value={timeTravel.isFollowing ? `${guide} shows you this` : 'the room goes on'} />

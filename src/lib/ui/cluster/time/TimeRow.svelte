@@ -23,7 +23,7 @@
 
 <TimeShortcuts {timeTravel} />
 
-<div class="time-row row" class:saved={isSaved} class:away={isAway} class:dark={isAway}>
+<div class={['time-row row', { saved: isSaved, away: isAway, dark: isAway }]}>
   {#if !isBarOpen || isSaved}
     <div class="strip row">
       <ErrorBoundary><LogStrip {picture} {isSubjective} /></ErrorBoundary>

@@ -82,7 +82,7 @@
   </p>
   <i class="playhead" style:translate="{past ? timeToX(frame, at) : width}px"></i>
   {#if pointed !== null}
-    <p class="tip small" class:left={pointed > width / 2} style:translate="{pointed}px">
+    <p class={['tip small', { left: pointed > width / 2 }]} style:translate="{pointed}px">
       <span>
         <b class="number"><Text value={dated(near?.moment ?? xToTime(frame, pointed))} /></b>
         <Text value={withoutRuleIds(near?.text ?? '')} />

@@ -46,8 +46,8 @@
   />
   <path class="commit" d={lines(eventMarkPositions(run.events, frame, 'commit'), top)} />
   {#each bands as band (band.from)}
-    {@const eras = band.isMany ? band.eras.slice(0, 1) : band.eras.toReversed()}
-    {@const height = (bottom - middle - gap) / eras.length}
+    {const eras = $derived(band.isMany ? band.eras.slice(0, 1) : band.eras.toReversed())}
+    {const height = $derived((bottom - middle - gap) / eras.length)}
     {#each eras as era, i (era)}
       <rect
         x={band.from}
@@ -60,7 +60,7 @@
     {/each}
   {/each}
   {#each ['room', 'warning', 'election', 'fault'] as const as tone (tone)}
-    {@const xs = eventMarkPositions(milestones, frame, tone)}
+    {const xs = $derived(eventMarkPositions(milestones, frame, tone))}
     <path class={tone} d={lines(xs, 6)} />
     <path class="head {tone}" d={xs.map((x) => `M${x} 6h0`).join('')} />
   {/each}

@@ -16,13 +16,13 @@
 <div style:--size={size} {@attach fitToHeight}>
   <h2 data-spare={isBySeat ? 1 : undefined}><Text value={table.title} /></h2>
   {#if table.facts.length > 0}
-    <table class:lined={isBySeat}>
+    <table class={{ lined: isBySeat }}>
       <thead>
         <tr>
           <td style:width="{Math.min(isBySeat ? 9.5 : 7.5, 0.4 + 0.68 * headLength)}em"></td>
           {#each heads as head, i (i)}
             <th scope="col">
-              <span class:ellipsis={!isBySeat} translate={isBySeat ? undefined : 'no'}>
+              <span class={{ ellipsis: !isBySeat }} translate={isBySeat ? undefined : 'no'}>
                 <Text value={head} />
               </span>
             </th>
@@ -33,15 +33,17 @@
         {#each lines as { head, cells }, i (i)}
           <tr data-spare={2 + (isBySeat ? lines.length - i : i)}>
             {#if head}
-              <th scope="row"><span class:ellipsis={isBySeat}><Text value={head} /></span></th>
+              <th scope="row"><span class={{ ellipsis: isBySeat }}><Text value={head} /></span></th>
             {:else}<td></td>{/if}
             {#each cells as cell, at (at)}
               <td>
                 {#if cell}
                   <span
-                    class="cell {cell.state}"
-                    class:value={cell.colour}
-                    class:ellipsis={isBySeat || !cell.text.includes(' ')}
+                    class={[
+                      'cell',
+                      cell.state,
+                      { value: cell.colour, ellipsis: isBySeat || !cell.text.includes(' ') },
+                    ]}
                     style:--colour={cell.colour}
                     translate={cell.colour ? 'no' : undefined}
                   >

@@ -74,7 +74,7 @@
   const isForked = $derived(seats.some(({ fork }) => fork));
 </script>
 
-<div class="stage" class:past={!isSimulated && timeTravel().picture !== null}>
+<div class={['stage', { past: !isSimulated && timeTravel().picture !== null }]}>
   <ErrorBoundary>
     {#if warning}
       <p class="lie wash-fail" role="status"><Text value={warning} /></p>

@@ -84,8 +84,7 @@
 
 <div class="dock">
   <section
-    class="mine surface"
-    class:docked
+    class={['mine surface', { docked }]}
     aria-label={docked ? `${docked.seat.name}’s replica` : 'My replica'}
   >
     {#if seat && cardView.replica}

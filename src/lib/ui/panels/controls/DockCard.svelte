@@ -28,8 +28,8 @@
   }: Props = $props();
 </script>
 
-<div class="head" class:titled={isTitleNeeded}>
-  <div class="title" class:marked={afterTitle}>
+<div class={['head', { titled: isTitleNeeded }]}>
+  <div class={['title', { marked: afterTitle }]}>
     <h2 class="ellipsis"><Text value={title} /></h2>
     {@render afterTitle?.()}
   </div>

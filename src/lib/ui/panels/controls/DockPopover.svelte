@@ -38,8 +38,7 @@
 <div
   bind:this={popover}
   {@attach isOpen && lightDismiss(onClose)}
-  class="popover {side}"
-  class:sparing={sparesRing}
+  class={['popover', side, { sparing: sparesRing }]}
   hidden={!isOpen}
   role="group"
   aria-label={title}

@@ -27,7 +27,7 @@
       </p>
       <div class="acts">
         {#each member.actions as action, i (action.label)}
-          {@const hintId = `${id}-${member.id}-${i}`}
+          {const hintId = $derived(`${id}-${member.id}-${i}`)}
           {#if action.label === 'Remove'}
             <ConfirmButton
               label="{action.label} {member.name}"

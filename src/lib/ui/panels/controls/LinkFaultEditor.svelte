@@ -50,7 +50,7 @@
   <fieldset>
     <legend class="small"><Text value="Cut the link to {name}" /></legend>
     {#each cutOptions as option (option.label)}
-      <label class:chosen={fault.cut === option.cut}>
+      <label class={{ chosen: fault.cut === option.cut }}>
         <input
           class="unseen"
           type="radio"
@@ -63,10 +63,10 @@
     {/each}
   </fieldset>
   {#each sliders as slider (slider.field)}
-    {@const value = fault[slider.field] / scales[slider.unit]}
+    {const value = $derived(fault[slider.field] / scales[slider.unit])}
     <div class="dial">
       <label for="{id}-{slider.field}"><Text value={slider.label} /></label>
-      <output class="number small" for="{id}-{slider.field}" class:hurt={value > 0}>
+      <output class={['number small', { hurt: value > 0 }]} for="{id}-{slider.field}">
         <Text value={formatValue(value, slider.unit)} />
       </output>
       <input

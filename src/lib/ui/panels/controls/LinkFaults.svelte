@@ -28,9 +28,9 @@
 <section class="stack" aria-label="My links">
   <ul class="stack tight">
     {#each peers as peer (peer.id)}
-      {@const fault = faultOf.get(peer.id) ?? noLinkFault(peer.id)}
-      {@const faultSummary = describeLinkFault(fault)}
-      <li class:open={opened === peer.id} class:hurt={faultSummary !== ''}>
+      {const fault = $derived(faultOf.get(peer.id) ?? noLinkFault(peer.id))}
+      {const faultSummary = $derived(describeLinkFault(fault))}
+      <li class={{ open: opened === peer.id, hurt: faultSummary !== '' }}>
         <Disclosure
           title={peer.name}
           summary={faultSummary || 'no fault'}

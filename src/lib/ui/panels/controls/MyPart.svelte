@@ -52,11 +52,11 @@
 
 <DockCard title="My part" {line} isAnnounced>
   {#if seat && givesInputs(seat, instances)}
-    <div class="values" class:idle={!mayGive} role="group" aria-label="My input">
+    <div class={['values', { idle: !mayGive }]} role="group" aria-label="My input">
       {#each [0, 1] as const as value (value)}
         <button
           type="button"
-          class:primary={mayGive}
+          class={{ primary: mayGive }}
           disabled={isClosed}
           aria-disabled={!mayGive}
           onclick={() =>
@@ -70,9 +70,7 @@
   {#if seat && room.screen.mine}
     <button
       bind:this={opener}
-      class="detail"
-      class:idle={mayGive}
-      class:primary={open?.wantsToss}
+      class={['detail', { idle: mayGive, primary: open?.wantsToss }]}
       type="button"
       disabled={isClosed}
       aria-expanded={isDetailOpen}

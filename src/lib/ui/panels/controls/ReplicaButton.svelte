@@ -20,8 +20,7 @@
 <button
   type="button"
   data-control={control}
-  class:primary={isOpen}
-  class:opposite={isOpposite && !disabled}
+  class={{ primary: isOpen, opposite: isOpposite && !disabled }}
   {disabled}
   aria-expanded={opens ? isOpen : undefined}
   onclick={onPress}

@@ -91,7 +91,7 @@
     {#if some.length > 1 && some.every(mayActOn)}
       <div class="all row tight">
         {#each actsOnAll as { type, label } (type)}
-          {@const ids = some.filter(({ acts }) => acts.includes(type)).map(({ id }) => id)}
+          {const ids = $derived(some.filter(({ acts }) => acts.includes(type)).map(({ id }) => id))}
           {#if ids.length > 1}
             <button class="compact" type="button" onclick={() => onAct({ type, ids })}>
               <Text value="{label} these {ids.length}" />

@@ -102,9 +102,10 @@
   </header>
   {#if tools}<div class="tools">{@render tools()}</div>{/if}
   <div
-    class="time row spread small"
-    class:wash-ok={view.time === 'stopped'}
-    class:frozen={view.time === 'frozen'}
+    class={[
+      'time row spread small',
+      { 'wash-ok': view.time === 'stopped', frozen: view.time === 'frozen' },
+    ]}
   >
     <p role="status">
       <Text

@@ -41,7 +41,7 @@
 </script>
 
 <li
-  class:open={isOpen}
+  class={{ open: isOpen }}
   style:--era={isWaiting ? eraColour(row.summary?.term ?? null, wording.terms.firstEra) : undefined}
 >
   <button
@@ -53,12 +53,12 @@
     onclick={onOpen}
   >
     <span class="line">
-      <b class:ellipsis={!isWaiting}><Text value={title} /></b>
+      <b class={{ ellipsis: !isWaiting }}><Text value={title} /></b>
       {#if row.count > 1}<span class="soft number"><Text value="×{row.count}" /></span>{/if}
       <span class="peers soft ellipsis"><Text value={peers} /></span>
     </span>
     <span class="line">
-      <span class="fields soft number" class:ellipsis={!isWaiting}><Text value={fields} /></span>
+      <span class={['fields soft number', { ellipsis: !isWaiting }]}><Text value={fields} /></span>
       {#if word}
         <b class="chip word ellipsis" translate="no" style:background={colour}>{word}</b>
       {/if}

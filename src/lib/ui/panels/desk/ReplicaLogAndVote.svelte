@@ -21,7 +21,7 @@
 <p class="small soft number">
   {#each summary.log.slice(-4) as { index, term, batch } (index)}
     <b
-      class:open={index > summary.commitIndex}
+      class={{ open: index > summary.commitIndex }}
       style:background={eraColour(term, terms.firstEra)}
       title={batchText(batch)}
       aria-hidden="true"

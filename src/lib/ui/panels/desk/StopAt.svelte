@@ -42,8 +42,7 @@
 <div class="stop-at">
   <button
     bind:this={opener}
-    class="compact"
-    class:wash-unknown={names !== ''}
+    class={['compact', { 'wash-unknown': names !== '' }]}
     type="button"
     aria-expanded={isOpen}
     onclick={() => (isOpen = !isOpen)}

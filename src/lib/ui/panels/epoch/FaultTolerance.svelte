@@ -22,7 +22,7 @@
 </p>
 
 {#if isOpen}
-  {@const { figures, text } = protocolUiOf(protocol).terms.faultTolerance(size, switches)}
+  {const { figures, text } = $derived(protocolUiOf(protocol).terms.faultTolerance(size, switches))}
   <Sheet title="What {protocolNamed(protocol).title} tolerates" onClose={() => (isOpen = false)}>
     <dl class="number">
       {#each figures as { symbol, value, meaning } (symbol)}

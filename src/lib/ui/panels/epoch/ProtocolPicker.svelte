@@ -27,8 +27,8 @@
 <fieldset class="cards">
   <legend>Protocol</legend>
   {#each shown as family (family.title)}
-    {@const { name } = family.forms[0]}
-    <label class:chosen={isChosen(family)}>
+    {const { name } = $derived(family.forms[0])}
+    <label class={{ chosen: isChosen(family) }}>
       <input
         type="radio"
         name={group}

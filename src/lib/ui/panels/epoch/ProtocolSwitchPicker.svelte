@@ -34,7 +34,7 @@
   <fieldset class="cards">
     <legend><Text value="Options of {title}" /></legend>
     {#each shown as { name, title, benefit, costs, excludes = [] } (name)}
-      <label class:chosen={chosen.includes(name)}>
+      <label class={{ chosen: chosen.includes(name) }}>
         {#if !fixed}<input
             type="checkbox"
             checked={chosen.includes(name)}

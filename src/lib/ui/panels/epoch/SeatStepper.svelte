@@ -12,7 +12,7 @@
 </script>
 
 {#snippet step(label: string, sign: string, size: number)}
-  {@const isAllowed = size >= plan.sizeMin && size <= plan.sizeMax}
+  {const isAllowed = $derived(size >= plan.sizeMin && size <= plan.sizeMax)}
   <button
     class="icon"
     type="button"

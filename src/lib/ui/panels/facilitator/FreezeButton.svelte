@@ -11,8 +11,7 @@
 </script>
 
 <button
-  class="tool"
-  class:frozen={isFrozen}
+  class={['tool', { frozen: isFrozen }]}
   type="button"
   aria-keyshortcuts="f"
   title="A freeze stops every clock at once, so that you can explain what is on the screen (f)"

@@ -87,7 +87,7 @@
 {#snippet opener()}
   <button
     bind:this={detailsButton}
-    class:quiet={upright.current}
+    class={{ quiet: upright.current }}
     type="button"
     aria-expanded={inspector.isOpen}
     onclick={() => (inspector.isOpen ? close() : inspect())}
@@ -98,7 +98,7 @@
 
 <div class="room">
   {@render bar()}
-  <main class:inspecting={inspector.isOpen} class:with-desk={hasDesk}>
+  <main class={{ inspecting: inspector.isOpen, 'with-desk': hasDesk }}>
     <ProtocolScope protocol={picture.header.protocol}>
       <div class="card">
         <StageCard

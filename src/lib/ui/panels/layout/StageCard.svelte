@@ -48,10 +48,7 @@
 
 <div
   data-stage
-  class="stage surface"
-  class:past={isPast}
-  class:timed={isTimeBarOpen}
-  class:small-stage={isBesideDesk}
+  class={['stage surface', { past: isPast, timed: isTimeBarOpen, 'small-stage': isBesideDesk }]}
 >
   <div class="head">
     <div class="sentence"><ErrorBoundary>{@render headline()}</ErrorBoundary></div>

@@ -32,7 +32,7 @@
   </p>
   <ul>
     {#each facilitators as one (one.id)}
-      {@const name = one.mine ? one.name : displayName(one.name)}
+      {const name = $derived(one.mine ? one.name : displayName(one.name))}
       <li class="listed">
         <span>
           <bdi><Text value={name} /></bdi>

@@ -72,7 +72,7 @@
       />
     </button>
   {/if}
-  <p class="small" class:tone-fail={!isSeating} role="status">
+  <p class={['small', { 'tone-fail': !isSeating }]} role="status">
     {#if isSeating}<Text value="Their devices connect to the others…" />
     {:else if problem}<Text value={problem} />{/if}
   </p>
@@ -85,7 +85,7 @@
   />
   <ul>
     {#each found.slice(0, shownMax) as guest (guest.id)}
-      {@const mayCome = maySeat && guest.isPresent && !guest.isWatching && !isSeating}
+      {const mayCome = $derived(maySeat && guest.isPresent && !guest.isWatching && !isSeating)}
       <PersonRow
         person={personViewOfGuest(guest)}
         remarks={remarksOf(guest)}

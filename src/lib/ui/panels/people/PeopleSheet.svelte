@@ -75,10 +75,10 @@
 
 <Sheet title="People" {onClose} wide>
   <div class="all">
-    <button class:primary={isBlank} type="button" onclick={() => actions.blankWall(!isBlank)}>
+    <button class={{ primary: isBlank }} type="button" onclick={() => actions.blankWall(!isBlank)}>
       <Icon name="screen" /><Text value={isBlank ? 'Show the wall' : 'Blank the wall'} />
     </button>
-    <button class:primary={isDrawn} type="button" onclick={() => actions.drawNames(!isDrawn)}>
+    <button class={{ primary: isDrawn }} type="button" onclick={() => actions.drawNames(!isDrawn)}>
       <Icon name="epoch" /><Text value={isDrawn ? 'Show typed names' : 'Draw all names'} />
     </button>
     {#if view.door?.mayCallRoll}
@@ -128,7 +128,7 @@
     <div class="more">
       {#if view.header.epoch > 0}<RecentWrites {hidden} {actions} {isMasked} />{/if}
       {#if view.door}
-        <div class:first={isApproving}>
+        <div class={{ first: isApproving }}>
           <DoorControls
             door={view.door}
             inHall={hall.guests}

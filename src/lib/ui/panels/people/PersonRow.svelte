@@ -53,7 +53,7 @@
   }
 </script>
 
-<li class="listed" class:soft={standing !== 'here'}>
+<li class={['listed', { soft: standing !== 'here' }]}>
   <div>
     <bdi translate="no">{name}</bdi>
     <span class="small soft"><Text value={tags.join(', ')} /></span>

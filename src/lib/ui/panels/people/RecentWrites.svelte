@@ -36,14 +36,13 @@
   </div>
   <ul>
     {#each rows as { text, kind, by, fingerprints } (fingerprints[0])}
-      {@const isHidden = hidden.includes(fingerprints[0] ?? '')}
-      {@const label = isMasked && text !== hiddenTextPlaceholder ? maskText(text) : text}
+      {const isHidden = $derived(hidden.includes(fingerprints[0] ?? ''))}
+      {const label = $derived(isMasked && text !== hiddenTextPlaceholder ? maskText(text) : text)}
       <li class="listed">
         <div>
           <bdi
             translate={text === hiddenTextPlaceholder ? undefined : 'no'}
-            class="mono"
-            class:soft={text === hiddenTextPlaceholder}
+            class={['mono', { soft: text === hiddenTextPlaceholder }]}
           >
             <Text value={label} />
           </bdi>

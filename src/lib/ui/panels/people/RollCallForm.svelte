@@ -45,8 +45,7 @@
       </form>
     {/if}
     <p
-      class:tone-ok={step === 'right'}
-      class:tone-fail={isMalformed || step === 'wrong'}
+      class={{ 'tone-ok': step === 'right', 'tone-fail': isMalformed || step === 'wrong' }}
       role="status"
     >
       <Text value={isMalformed ? 'The code has eight digits.' : sentences[step]} />

@@ -19,7 +19,7 @@
 
 {#if isOpen}
   <Sheet title="Roll call" onClose={() => (isOpen = false)} full={code !== null}>
-    <div class="stack loose" class:wall={code !== null}>
+    <div class={['stack loose', { wall: code !== null }]}>
       {#if isExpired}
         <p>The code has expired. For a new one, cancel and start again.</p>
       {:else if code === null}

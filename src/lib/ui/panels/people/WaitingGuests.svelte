@@ -40,7 +40,7 @@
 {/if}
 <ul>
   {#each found.slice(0, shownMax) as guest (guest.id)}
-    {@const name = isMasked ? maskText(guest.name) : guest.name}
+    {const name = $derived(isMasked ? maskText(guest.name) : guest.name)}
     <li class="listed">
       <div>
         <bdi><Text value={name} /></bdi>

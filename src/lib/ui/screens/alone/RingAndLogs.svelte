@@ -7,7 +7,7 @@
   const { seats, children }: { seats: readonly SeatView[] | null; children: Snippet } = $props();
 </script>
 
-<div class="both" class:with-logs={seats}>
+<div class={['both', { 'with-logs': seats }]}>
   <div class="ring">{@render children()}</div>
   {#if seats}<div class="logs"><DecisionTable {seats} rowsMax={4} /></div>{/if}
 </div>

@@ -70,7 +70,7 @@
     onBehave={(behaviours) => controls.perform({ type: 'behave', behaviours })}
   />
 {:else}
-  {@const counts = messageCountsAt(timeline, frame)}
+  {const counts = $derived(messageCountsAt(timeline, frame))}
   {#if !harness.protocol.instances}
     <LinearizabilityPanel
       linearizability={check?.of === timeline ? check.view : { state: 'idle' }}

@@ -19,8 +19,7 @@
 
 <section aria-label="Captions">
   <div
-    class:caption
-    class:short={cluster.isDeskOpen}
+    class={{ caption, short: cluster.isDeskOpen }}
     role="status"
     data-headline={caption ? 'caption' : undefined}
   >

@@ -71,7 +71,7 @@
     />
   {/if}
   {#if task?.isDone}
-    {@const { since } = task}
+    {const { since } = $derived(task)}
     <button
       class="compact"
       type="button"
@@ -103,7 +103,11 @@
   <LinearizabilityCheckOffer seats={machineViewsOf(frame, cluster.viewContext)} {onCheck} />
 {/key}
 {#if !stop && !task}
-  <p class="small" class:aside={cluster.deskPlayback.opened} role="status" aria-label="What to do">
+  <p
+    class={['small', { aside: cluster.deskPlayback.opened }]}
+    role="status"
+    aria-label="What to do"
+  >
     <Text value={cause} /> <span class="soft"><Explained text={hint} /></span>
   </p>
 {/if}

@@ -31,7 +31,7 @@
           {#each demo.sentences as sentence (sentence)}<span><Text value={sentence} /></span>{/each}
         </p>
         <button
-          class:primary={i === 0}
+          class={{ primary: i === 0 }}
           type="button"
           disabled={busy}
           onpointerenter={actions.prefetch}

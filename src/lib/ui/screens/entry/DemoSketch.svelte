@@ -23,8 +23,8 @@
 
 <svg viewBox="0 0 264 152" aria-hidden="true">
   {#each links as { a, b }, i (i)}
-    {@const isUsed = !demo.isStar || leaders.includes(a.seat)}
-    <line class:used={isUsed} x1={a.x} y1={a.y + 4} x2={b.x} y2={b.y + 4} />
+    {const isUsed = $derived(!demo.isStar || leaders.includes(a.seat))}
+    <line class={{ used: isUsed }} x1={a.x} y1={a.y + 4} x2={b.x} y2={b.y + 4} />
   {/each}
   {#each places as { seat, x, y } (seat)}
     <g transform="translate({x} {y + 4})">
@@ -33,7 +33,7 @@
         <path class="tab" d="M-32-20h64M-26-24.5h13" />
       {/if}
       {#if liars.includes(seat)}<circle class="liar" r="17" />{/if}
-      <circle class:crashed={crashed.includes(seat)} r="13" />
+      <circle class={{ crashed: crashed.includes(seat) }} r="13" />
       {#if crashed.includes(seat)}<path class="cross" d="M-4-4 4 4M4-4-4 4" />{/if}
       {#if leaders.includes(seat)}<path class="crown" d="M-6 5-7.5-3-3 0 0-6 3 0 7.5-3 6 5z" />{/if}
     </g>

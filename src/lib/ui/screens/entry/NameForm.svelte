@@ -28,7 +28,7 @@
 </script>
 
 <form class={isPage ? 'stack' : 'row wrap'} {onsubmit}>
-  <label class:unseen={!isPage} for={id}>Your name</label>
+  <label class={{ unseen: !isPage }} for={id}>Your name</label>
   <!-- Focusing the field selects the remembered name, so that typing replaces it. -->
   <!-- svelte-ignore a11y_autofocus (see the prop) -->
   <input
@@ -43,7 +43,7 @@
     autofocus={isPage}
     required
   />
-  <button class:primary={isPage} disabled={busy}><Text value={button} /></button>
+  <button class={{ primary: isPage }} disabled={busy}><Text value={button} /></button>
 </form>
 
 <style>

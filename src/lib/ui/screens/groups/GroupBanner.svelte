@@ -37,7 +37,7 @@
         <span class="soft">Change group</span>
       </button>
     {/if}
-    <p class:long={instruction.length > 48} dir="auto" aria-live="polite" aria-atomic="true">
+    <p class={{ long: instruction.length > 48 }} dir="auto" aria-live="polite" aria-atomic="true">
       <Text value={instruction} />
     </p>
   </div>

@@ -27,7 +27,7 @@
     <label for={id}>Number of the group</label>
     <input {id} type="number" inputmode="numeric" required bind:value={typed} />
     <button class="primary" type="submit">Join this group</button>
-    <p class:tone-fail={groups.request?.refusal} role="status">
+    <p class={{ 'tone-fail': groups.request?.refusal }} role="status">
       <Text value={describeGroupRequest(groups)} />
     </p>
   </form>

@@ -52,7 +52,7 @@
   </button>
 {:else if plan.experiment}
   <button
-    class:quiet
+    class={{ quiet }}
     type="button"
     title="All groups start again, and people get all controls. Nothing is counted"
     onclick={actions.playFreely}
@@ -61,7 +61,7 @@
   </button>
 {:else}
   <button
-    class:quiet
+    class={{ quiet }}
     type="button"
     title="Ends all faults and lies. A broken group starts again, with an empty store"
     onclick={actions.healGroups}
@@ -70,13 +70,23 @@
   </button>
 {/if}
 {#if !plan.experiment}
-  <button class:quiet type="button" aria-haspopup="dialog" onclick={() => (sheet = 'instruction')}>
+  <button
+    class={{ quiet }}
+    type="button"
+    aria-haspopup="dialog"
+    onclick={() => (sheet = 'instruction')}
+  >
     <Icon name="letter" />Instruction…
   </button>
-  <button class:quiet type="button" aria-haspopup="dialog" onclick={() => (sheet = 'protocol')}>
+  <button
+    class={{ quiet }}
+    type="button"
+    aria-haspopup="dialog"
+    onclick={() => (sheet = 'protocol')}
+  >
     <Icon name="epoch" />Protocol…
   </button>
-  <button class:quiet type="button" onclick={() => actions.allowLies(!allowsLies)}>
+  <button class={{ quiet }} type="button" onclick={() => actions.allowLies(!allowsLies)}>
     <Icon name="mask" /><Text value={allowsLies ? 'Forbid lies' : 'Allow lies'} />
   </button>
 {/if}
@@ -95,7 +105,7 @@
     </form>
   </Sheet>
 {:else if sheet === 'protocol'}
-  {@const { title } = protocolNamed(protocol)}
+  {const { title } = $derived(protocolNamed(protocol))}
   <Sheet title="Protocol of all groups" onClose={() => (sheet = null)}>
     <ProtocolPicker
       families={roomFamilies}

@@ -30,7 +30,7 @@
 </script>
 
 <ul
-  class:fills={fillsParent}
+  class={{ fills: fillsParent }}
   aria-label="Groups"
   style:--columns={boardColumnsFor(groups.length, width, height)}
   bind:clientWidth={width}

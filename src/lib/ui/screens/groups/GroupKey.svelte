@@ -18,7 +18,7 @@
       <li><GroupStateSign {state} /><Text value={groupStateLabel(state, board.verb)} /></li>
     {/each}
     {#each shownSeatSignsOf(board.groups) as { word, seat, isLeader } (word)}
-      <li class:leader={isLeader}>
+      <li class={{ leader: isLeader }}>
         <span class="seat"><GroupSeatSign {seat} {isLeader} /></span>
         <Text value={word} />
       </li>

@@ -24,10 +24,10 @@
     <span class="word"><Text value={groupStateLabel(group.state, verb)} /></span>
   </span>
   {#if group.isDone}<span class="done"><Text value="done" /></span>{/if}
-  <span class="ring" class:crowded={names.length > 5}>
+  <span class={['ring', { crowded: names.length > 5 }]}>
     <b class="number" translate="no">{group.number}</b>
     {#each group.seats as seat, i (i)}
-      {@const { x, y } = groupSeatPoint(i, names.length)}
+      {const { x, y } = $derived(groupSeatPoint(i, names.length))}
       <span class="seat" style:--across={x.toFixed(3)} style:--down={y.toFixed(3)}>
         <span class="replica"><GroupSeatSign {seat} isLeader={i === group.leader} /></span>
         <bdi class="ellipsis" translate="no">{names[i]}</bdi>

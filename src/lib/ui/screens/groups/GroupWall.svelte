@@ -39,7 +39,7 @@
   <div class="groups">
     <div class="head">
       {#if counts.length > 0}<ExperimentCounts {counts} isRunning />{/if}
-      <div class="state" class:second={counts.length > 0}>
+      <div class={['state', { second: counts.length > 0 }]}>
         <h1 class="number"><Text value={describeGroupBoard(groups)} /></h1>
         {#if board}<p><Text value={explainGroupBoard(board)} /></p>{/if}
       </div>

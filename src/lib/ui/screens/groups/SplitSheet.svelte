@@ -59,7 +59,7 @@
       allowsLies={header.lies}
     />
     <div class="go stack">
-      <p class="number" class:tone-unknown={split.disabledBecause} role="status">
+      <p class={['number', { 'tone-unknown': split.disabledBecause }]} role="status">
         <Text value={split.disabledBecause ?? preview} />
       </p>
       <!-- svelte-ignore a11y_autofocus (a dialog takes the focus in any case) -->

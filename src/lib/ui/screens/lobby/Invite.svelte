@@ -32,7 +32,7 @@
   };
 </script>
 
-<div class="invite" class:card={fillsCard}>
+<div class={['invite', { card: fillsCard }]}>
   {#if privateDemo()}
     <PrivateDemoNote />
   {:else}

@@ -52,7 +52,7 @@
 {/snippet}
 
 <TopBar>
-  <p class="small soft ellipsis" class:facilitator={header.facilitator}>
+  <p class={['small soft ellipsis', { facilitator: header.facilitator }]}>
     <Text
       value={header.facilitator
         ? 'You are the facilitator.'

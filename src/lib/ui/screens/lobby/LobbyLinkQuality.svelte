@@ -78,10 +78,10 @@
         </thead>
         <tbody>
           {#each members as member (member.id)}
-            {@const cells = deviceTableCells(member)}
+            {const cells = $derived(deviceTableCells(member))}
             <tr>
               <th translate="no" scope="row">{member.name}</th>
-              <td class:tone-fail={cells.webRtc === 'no'}><Text value={cells.webRtc} /></td>
+              <td class={{ 'tone-fail': cells.webRtc === 'no' }}><Text value={cells.webRtc} /></td>
               <td><Text value={cells.addresses} /></td>
               <td class="number"><Text value={cells.late} /></td>
               <td><Text value={cells.storage} /></td>

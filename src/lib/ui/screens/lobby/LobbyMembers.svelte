@@ -26,7 +26,7 @@
 
 <ul class="wrap">
   {#each members as member (member.id)}
-    <li class="row wrap" class:mine={member.mine} class:screen={!member.wantsSeat}>
+    <li class={['row wrap', { mine: member.mine, screen: !member.wantsSeat }]}>
       <Icon name={iconOf(member)} size={16} />
       <bdi class="name" translate="no">{member.name}</bdi>
       {#if tags(member)}<span class="small soft"><Text value={tags(member)} /></span>{/if}

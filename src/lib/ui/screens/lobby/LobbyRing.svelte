@@ -43,19 +43,19 @@
 
 <div class="ring" bind:clientWidth={width} bind:clientHeight={height}>
   {#if layout}
-    {@const { radius, fonts, panels } = layout}
-    {@const points = panels.flatMap((panel) => panel.places)}
-    <svg aria-hidden="true" class:many={count > plannedLinksSeatsMax}>
+    {const { radius, fonts, panels } = $derived(layout)}
+    {const points = $derived(panels.flatMap((panel) => panel.places))}
+    <svg aria-hidden="true" class={{ many: count > plannedLinksSeatsMax }}>
       {#if count <= plannedLinksSeatsMax}<path class="planned" d={pathOf('planned', points)} />{/if}
       <path class="up" d={pathOf('up', points)} />
     </svg>
     <ul aria-label="Seats">
       {#each places as { key, member, kind, name, remark }, i (key)}
-        {@const point = points[i] as RingPlace}
-        {@const { label } = point}
-        {@const mine = member?.mine ?? false}
-        {@const short = initials[i] as string}
-        {@const isTaken = kind === 'person' || kind === 'bot'}
+        {const point = $derived(points[i] as RingPlace)}
+        {const { label } = $derived(point)}
+        {const mine = $derived(member?.mine ?? false)}
+        {const short = $derived(initials[i] as string)}
+        {const isTaken = $derived(kind === 'person' || kind === 'bot')}
         <li>
           <span class="seat" style={boxStyle(squareAround(point, radius))} title={name}>
             <ReplicaSign

@@ -93,7 +93,7 @@
   >
     <div class="cards">
       {#each roomOptions.filter(({ isOn }) => isOn || !fixed) as { title, description, isOn, set } (title)}
-        <label class:chosen={isOn}>
+        <label class={{ chosen: isOn }}>
           {#if !fixed}<input type="checkbox" checked={isOn} onchange={() => set(!isOn)} />{/if}
           <span><strong><Text value="{title}." /></strong> <Text value={description} /></span>
         </label>

@@ -44,7 +44,7 @@
         <tr>
           <th scope="row"><Text value={row.name} /></th>
           {#each members as column (column.id)}
-            {@const pair = pairOf.get(row.id + column.id)}
+            {const pair = $derived(pairOf.get(row.id + column.id))}
             {#if pair}
               <td
                 class="number wash-{pair.tone}"

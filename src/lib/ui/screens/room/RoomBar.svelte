@@ -68,8 +68,7 @@
   {/if}
   {#if showsCode && addsPhones(header)}
     <button
-      class="invite"
-      class:quiet={phone.current}
+      class={['invite', { quiet: phone.current }]}
       type="button"
       aria-haspopup="dialog"
       onclick={() => onSheet('invite')}
@@ -78,8 +77,7 @@
     </button>
   {:else if showsCode}
     <button
-      class="invite code"
-      class:quiet={phone.current}
+      class={['invite code', { quiet: phone.current }]}
       type="button"
       aria-label="Room {header.code}: show code and QR"
       aria-haspopup="dialog"

@@ -137,7 +137,7 @@
   {/if}
   {#if result && !work}
     {#if result.difference}
-      {@const { title, event, recorded, now, because } = result.difference}
+      {const { title, event, recorded, now, because } = $derived(result.difference)}
       <dl class="facts">
         <dt>First difference</dt>
         <dd><Text value={title} /></dd>

@@ -179,7 +179,7 @@
     <section class="result" aria-label="Result" bind:this={result}>
       <JudgeStatusBar {judge} {isStale} {stage} onStage={advanceStage} />
       {#if judge.displayed}
-        {@const { trace, source } = judge.displayed}
+        {const { trace, source } = $derived(judge.displayed)}
         <div class="run">
           <RunView
             {trace}

@@ -54,7 +54,7 @@
   <DraftNotices {draft} {fileName} />
   <div class="body">
     <!-- The editor stays mounted under the guide, so that it keeps its position and its undo history. -->
-    <div class:covered={isGuide}>
+    <div class={{ covered: isGuide }}>
       <CodeEditor
         source={draft.source}
         label="Your Raft"

@@ -52,7 +52,7 @@
     </div>
   </div>
   {#if outcome.type === 'checking'}
-    {@const done = outcome.progress ? stagePartDone(outcome.progress) : 0}
+    {const done = $derived(outcome.progress ? stagePartDone(outcome.progress) : 0)}
     <progress aria-label="Checked part of this stage" value={done}></progress>
     <button type="button" onclick={() => judge.cancel()}>Cancel</button>
   {:else if isSolved && stage < 5}
@@ -61,8 +61,7 @@
     </button>
   {:else if judge.run}
     <button
-      class="compact"
-      class:primary={!judge.displayed}
+      class={['compact', { primary: !judge.displayed }]}
       type="button"
       onclick={() => judge.playAgain()}
     >

@@ -21,9 +21,9 @@
 
 <ol aria-label="Stages">
   {#each judgeStageSchema.options as stage (stage)}
-    {@const passStatus = stagePassStatusOf(draft, stage)}
-    {@const { tone, text } = describeStageStatus(stage, passStatus, outcome, given)}
-    {@const isSoft = tone !== 'ok' && tone !== 'fail'}
+    {const passStatus = $derived(stagePassStatusOf(draft, stage))}
+    {const { tone, text } = $derived(describeStageStatus(stage, passStatus, outcome, given))}
+    {const isSoft = $derived(tone !== 'ok' && tone !== 'fail')}
     <li>
       <button
         type="button"

@@ -23,7 +23,7 @@
 </script>
 
 {#snippet goal({ text, isMet }: LieGoal, name: string)}
-  {@const met = judged && isMet(judged)}
+  {const met = $derived(judged && isMet(judged))}
   <li>
     <strong><Text value="{name}:" /></strong>
     <Text value={text} />
@@ -36,7 +36,7 @@
 {/snippet}
 
 <div class="stack tight small">
-  <p role="status" class:wash-ok={solved}>
+  <p role="status" class={{ 'wash-ok': solved }}>
     {#if solved}<strong>Solved.</strong> <Text value={lesson} />{:else}<Text value={task} />{/if}
   </p>
   <ul aria-label="Goals">

@@ -37,7 +37,7 @@
 />
 
 {#if showsLink}
-  {@const link = lieLink({ ...about, source: draft.source })}
+  {const link = $derived(lieLink({ ...about, source: draft.source }))}
   <Sheet title="Share a link" onClose={() => (showsLink = false)}>
     {#if link}
       <p>

@@ -36,7 +36,7 @@
 </script>
 
 {#if timeTravel.picture}
-  {@const { seats, removed } = timeTravel.picture}
+  {const { seats, removed } = $derived(timeTravel.picture)}
   <div class="run">
     <div class="ring">
       <h2 class="small soft">Simulated</h2>

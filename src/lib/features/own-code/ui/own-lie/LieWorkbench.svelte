@@ -116,10 +116,10 @@
       {#if failure}
         <p class="small tone-fail" role="alert" translate="no">{formatFailure(failure)}</p>
       {/if}
-      <p class="small" class:unseen={!feedback} role="status"><Text value={feedback ?? ''} /></p>
+      <p class={['small', { unseen: !feedback }]} role="status"><Text value={feedback ?? ''} /></p>
       <div class="row wrap">
         {@render actions?.()}
-        <button class:primary={!actions} type="button" onclick={onRun}>
+        <button class={{ primary: !actions }} type="button" onclick={onRun}>
           <Icon name="play" /><Text value={actions ? 'Try it alone' : 'Try it'} />
         </button>
         {#if trialRunner.progress !== null}<p class="small soft" role="status">Trying…</p>{/if}

@@ -9,14 +9,14 @@
     (isChanged ? path : path.replace(/^statement\.(body\.)?/, '')).split(/(?<=\.)/);
 </script>
 
-<div class="card" class:changed={card.isChanged}>
+<div class={['card', { changed: card.isChanged }]}>
   <p class="head wrap spread">
     <strong translate="no">{card.type}</strong>
     {#if card.isChanged}<span class="tone-fail">changed</span>{/if}
   </p>
   <ul class="mono">
     {#each card.fields as { path, value, isChanged }, index (index)}
-      {@const text = formatComparedValue(value)}
+      {const text = $derived(formatComparedValue(value))}
       <li title={path}>
         <span class="soft" translate="no">
           {#each partsOf(path, { isChanged }) as part, i (i)}{part}<wbr />{/each}

@@ -60,7 +60,7 @@
           <div class="row wrap" role="group" aria-label="Who lies">
             <strong>Who lies</strong>
             {#each first.names as name, i (name)}
-              {@const lies = liars.includes(i + 1)}
+              {const lies = $derived(liars.includes(i + 1))}
               <!-- At least one replica must lie, and at least one must stay honest. -->
               <label class="checkable" translate="no">
                 <input

@@ -97,8 +97,8 @@
   <Disclosure look="boxed" title="Protocols" summary="{joinNames(titles)}.">
     <div class="chips" role="group" aria-label="Protocols">
       {#each contenders as one (one.id)}
-        {@const checked = protocols.includes(one)}
-        {@const disabled = checked && protocols.length === 1}
+        {const checked = $derived(protocols.includes(one))}
+        {const disabled = $derived(checked && protocols.length === 1)}
         <label>
           <input type="checkbox" {checked} {disabled} onchange={() => turn(one)} />
           <Text value={one.title} />

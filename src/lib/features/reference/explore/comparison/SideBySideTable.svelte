@@ -20,13 +20,13 @@
   </thead>
   <tbody>
     {#each rows as { title, about }, row (title)}
-      {@const most = Math.max(1, ...columns.map((cells) => cells[row]?.amount ?? 0))}
+      {const most = $derived(Math.max(1, ...columns.map((cells) => cells[row]?.amount ?? 0)))}
       <tr>
         <th scope="row">
           <Text value={title} /> <span class="about small soft"><Text value={about} /></span>
         </th>
         {#each titles as protocol, column (protocol)}
-          {@const cell = columns[column]?.[row]}
+          {const cell = $derived(columns[column]?.[row])}
           <td>
             <span class="protocol"><Text value={protocol} /></span>
             {#if cell}

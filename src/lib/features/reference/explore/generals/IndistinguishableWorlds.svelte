@@ -11,7 +11,7 @@
 </script>
 
 {#snippet general(name: string, liar: string)}
-  <span class="general" class:liar={name === liar}><Text value={name} /></span>
+  <span class={['general', { liar: name === liar }]}><Text value={name} /></span>
 {/snippet}
 
 <div class="worlds">

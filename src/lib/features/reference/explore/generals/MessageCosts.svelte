@@ -20,7 +20,7 @@
     {#each costs as cost (cost.n)}
       <button
         type="button"
-        class:primary={cost === chosen}
+        class={{ primary: cost === chosen }}
         aria-pressed={cost === chosen}
         onclick={() => (chosen = cost)}
       >
@@ -35,7 +35,7 @@
     {/each}
   </div>
   {#if chosen}
-    {@const { heard, liars, decision } = chosen}
+    {const { heard, liars, decision } = $derived(chosen)}
     <p role="status">
       <Text
         value="Ana orders the attack, and {joinNames(liars)} always {liars.length > 1

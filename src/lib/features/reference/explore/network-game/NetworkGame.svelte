@@ -108,7 +108,7 @@
         {/if}
         <button
           bind:this={again}
-          class:primary={!next}
+          class={{ primary: !next }}
           type="button"
           onclick={() => begin(game.coin)}
         >

@@ -13,8 +13,8 @@
 
 <span class="lamps">
   {#each [0, 1] as const as value (value)}
-    {@const isOn = endings.has(value)}
-    <span class="lamp row tight" class:on={isOn}>
+    {const isOn = $derived(endings.has(value))}
+    <span class={['lamp row tight', { on: isOn }]}>
       <svg viewBox="0 0 44 44" width={size} height={size} aria-hidden="true">
         {#if isOn}
           <circle cx="22" cy="21" r="21" />

@@ -48,7 +48,9 @@
   </marker>
   <polygon points={centres.map(({ x, y }) => `${x},${y}`).join(' ')} />
   {#each choices as { from, to, received } (from)}
-    {@const [start, end, middle] = [radius, -radius - 7, 0].map((at) => along(from, to, at))}
+    {const [start, end, middle] = $derived(
+      [radius, -radius - 7, 0].map((at) => along(from, to, at)),
+    )}
     <line x1={start?.x} y1={start?.y} x2={end?.x} y2={end?.y} marker-end="url(#tip)" />
     <g transform="translate({middle?.x} {middle?.y})">
       <rect x="-17" y="-15" width="34" height="30" rx="5" />
@@ -56,9 +58,9 @@
     </g>
   {/each}
   {#each centres as { x, y }, i (i)}
-    {@const value = values[i] ?? null}
-    {@const last = moves[networkGameReplicaCount + i] ?? moves[i]}
-    {@const top = i === 0 ? radius + 20 : -radius - 24}
+    {const value = $derived(values[i] ?? null)}
+    {const last = $derived(moves[networkGameReplicaCount + i] ?? moves[i])}
+    {const top = $derived(i === 0 ? radius + 20 : -radius - 24)}
     <g transform="translate({x} {y})">
       {#if choices[0]?.to === i}<circle class="turn" r={radius + 4} />{/if}
       <g class="face">

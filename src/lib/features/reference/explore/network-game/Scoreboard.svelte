@@ -30,8 +30,8 @@
 <h2>What the three wanted in each phase</h2>
 <ol class="phases wrap">
   {#each game.phases as { values }, i (i)}
-    {@const isLoop = lasso && (i === lasso.stem || i === lasso.stem + lasso.loop)}
-    <li class:loop={isLoop}>
+    {const isLoop = $derived(lasso && (i === lasso.stem || i === lasso.stem + lasso.loop))}
+    <li class={{ loop: isLoop }}>
       <span class="phase small" style:background={eraColour(i + 1, 1)}>
         <Text value="{i + 1}{isLoop && i > lasso.stem ? ` = ${lasso.stem + 1}` : ''}" />
       </span>

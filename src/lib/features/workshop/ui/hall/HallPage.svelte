@@ -109,8 +109,7 @@
 {#snippet foot()}
   {#if !isWall}
     <button
-      class="hand"
-      class:primary={isHandRaised}
+      class={['hand', { primary: isHandRaised }]}
       type="button"
       title={raiseHandLabels.lowered}
       onclick={() => guest.raiseHand(!isHandRaised)}

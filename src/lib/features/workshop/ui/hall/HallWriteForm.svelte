@@ -90,7 +90,7 @@
       {#each writes.slice(0, 2) as write (write.id)}
         <li class="small">
           <span class="mono" translate="no"><bdi>{write.key}</bdi> = <bdi>{write.value}</bdi></span>
-          <span class:tone-fail={write.lossId !== undefined}>
+          <span class={{ 'tone-fail': write.lossId !== undefined }}>
             <Text value={describeHallWrite(write, cluster)} />
           </span>
         </li>

@@ -60,7 +60,7 @@
 {/if}
 
 <!-- Keep the results tall during a search. If the page shrank, the search field would move while the user types. -->
-<div class:searching={query !== ''}>
+<div class={{ searching: query !== '' }}>
   <p role="status">
     <Text value={query === '' ? '' : `${pluralize(found.length, 'lesson')} found.`} />
   </p>

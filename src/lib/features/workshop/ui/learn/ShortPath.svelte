@@ -23,8 +23,8 @@
   </div>
   <ol>
     {#each shortPathEntries as { lesson, happens, sketch } (lesson.id)}
-      {@const completion = lessonCompletionOf(lesson, progress)}
-      <li class:done={completion === 'done'}>
+      {const completion = $derived(lessonCompletionOf(lesson, progress))}
+      <li class={{ done: completion === 'done' }}>
         <a href={lessonAddress(lesson)} aria-current={lesson === next ? 'step' : undefined}>
           <span class="sketch"><ClusterSketch {sketch} size={100} /></span>
           <span class="stop"><CompletionIcon {completion} /></span>

@@ -19,9 +19,13 @@
 
 <ol>
   {#each agenda.items as item, i (i)}
-    {@const id = `agenda-item-${i}`}
-    {@const title = item.type === 'sentence' ? splitSentence(item.text).heading : itemTitleOf(item)}
-    {@const detail = item.type === 'groups' ? item.instruction : lessonOfItem(item)?.subject}
+    {const id = $derived(`agenda-item-${i}`)}
+    {const title = $derived(
+      item.type === 'sentence' ? splitSentence(item.text).heading : itemTitleOf(item),
+    )}
+    {const detail = $derived(
+      item.type === 'groups' ? item.instruction : lessonOfItem(item)?.subject,
+    )}
     <li aria-current={i === running ? 'step' : undefined}>
       <span class="small soft number"><Text value="{plannedStartMinute(agenda, i)} min" /></span>
       <div>

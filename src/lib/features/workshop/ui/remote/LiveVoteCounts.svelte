@@ -18,7 +18,7 @@
 
 <ul class="stack tight" aria-label="Votes so far">
   {#each letteredAnswersOf(question) as { answer, letter, text } (answer)}
-    {@const count = counts[answer] ?? 0}
+    {const count = $derived(counts[answer] ?? 0)}
     <li>
       <LetteredAnswer {letter} {text}>
         {#if answer === right}<strong class="tone-ok">✓ right</strong>{/if}
@@ -29,7 +29,8 @@
           </span>{/if}
         <strong><Text value={count} /></strong>
       </span>
-      <i class:right={answer === right} style:--share="{(100 * count) / Math.max(1, sum)}%"></i>
+      <i class={{ right: answer === right }} style:--share="{(100 * count) / Math.max(1, sum)}%"
+      ></i>
     </li>
   {/each}
 </ul>

@@ -177,8 +177,7 @@
       </div>
       {#if groups && !lessons.groupsItemStatus}
         <button
-          class="back"
-          class:primary={!split.plan?.isGathering}
+          class={['back', { primary: !split.plan?.isGathering }]}
           type="button"
           onclick={facilitatorActions.callBack}
         >

@@ -22,7 +22,7 @@
 
 <button
   type="button"
-  class:danger={armed}
+  class={{ danger: armed }}
   {disabled}
   aria-describedby={describedBy}
   onclick={press}

@@ -27,7 +27,7 @@
 <fieldset class="cards">
   <legend><Text value={legend} /></legend>
   {#each shown as { name, title, description } (name)}
-    <label class:chosen={name === chosen}>
+    <label class={{ chosen: name === chosen }}>
       {#if !fixed}<input
           type="radio"
           name={group}

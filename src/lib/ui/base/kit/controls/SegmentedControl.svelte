@@ -30,8 +30,7 @@
 <div role="radiogroup" aria-label={label} bind:this={group}>
   {#each options as option, index (index)}
     <button
-      class="small"
-      class:primary={index === chosen}
+      class={['small', { primary: index === chosen }]}
       type="button"
       role="radio"
       aria-checked={index === chosen}

@@ -68,8 +68,8 @@
     <span>
       {#each pieces as { text: piece, word, isVerbatim }, i (i)}
         {#if word}
-          {@const own = `${id}-${word.name}`}
-          {@const isUnderlined = underlined.includes(own)}
+          {const own = $derived(`${id}-${word.name}`)}
+          {const isUnderlined = $derived(underlined.includes(own))}
           <span
             id={own}
             data-word={word.name}

@@ -16,8 +16,8 @@
 
 <svg viewBox="0 0 56 56" width={size} height={size} aria-hidden="true">
   {#each links as { a, b }, i (i)}
-    {@const isCut = cutOff.includes(a.seat) !== cutOff.includes(b.seat)}
-    <line class:cut={isCut} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
+    {const isCut = $derived(cutOff.includes(a.seat) !== cutOff.includes(b.seat))}
+    <line class={{ cut: isCut }} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
   {/each}
   {#each places as { seat, x, y } (seat)}
     <g transform="translate({x} {y})">

@@ -36,23 +36,22 @@
 
 {#snippet toggle(note: string)}
   <button
-    class="toggle"
-    class:quiet={look !== 'boxed'}
+    class={['toggle', { quiet: look !== 'boxed' }]}
     type="button"
     aria-expanded={isOpen}
     onclick={() => (isOpen = !isOpen)}
   >
-    <span class="sign" class:arrow={!icon}><Icon name={icon ?? 'down'} size={16} /></span>
+    <span class={['sign', { arrow: !icon }]}><Icon name={icon ?? 'down'} size={16} /></span>
     <span class="words">
       <Text value={look === 'boxed' ? `${title}:` : title} />
-      {#if note}<span class="summary" class:ellipsis={look === 'setting'}>
+      {#if note}<span class={['summary', { ellipsis: look === 'setting' }]}>
           <Text value={note} />
         </span>{/if}
     </span>
   </button>
 {/snippet}
 
-<div class="disclosure {look}" class:surface={look === 'card'}>
+<div class={['disclosure', look, { surface: look === 'card' }]}>
   <div class="row">
     {#if look === 'card'}
       <h2>{@render toggle('')}</h2>

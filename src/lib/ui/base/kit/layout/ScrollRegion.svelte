@@ -13,7 +13,9 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (a region that scrolls must be reachable by keyboard) -->
-<div class:framed {role} aria-label={label} tabindex="0" {...rest}>{@render children?.()}</div>
+<div class={{ framed }} {role} aria-label={label} tabindex="0" {...rest}>
+  {@render children?.()}
+</div>
 
 <style>
   div {

@@ -42,9 +42,7 @@
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it receives the clicks of its buttons) -->
   <div
     {@attach isOpen && lightDismiss(close)}
-    class="list popover stack tight"
-    class:closed={!isOpen}
-    class:up={opensUp}
+    class={['list popover stack tight', { closed: !isOpen, up: opensUp }]}
     role="group"
     aria-label={label}
     onclick={({ target }) => isOpen && (target as Element).closest('button') && close('inside')}

@@ -25,8 +25,7 @@
 
 <dialog
   {@attach modal}
-  class:wide
-  class:full
+  class={{ wide, full }}
   aria-label={title}
   oncancel={(event) => {
     event.preventDefault();

@@ -52,9 +52,9 @@
   </p>
   <ul class="small">
     {#each seats as { id, name } (id)}
-      {@const vote = tally.votes.find(({ from }) => from === id)}
+      {const vote = $derived(tally.votes.find(({ from }) => from === id))}
       <li>
-        <span class="face" class:heard={vote} style:background={vote && eraColour(open.phase, 1)}>
+        <span class={['face', { heard: vote }]} style:background={vote && eraColour(open.phase, 1)}>
           {#if vote}<ValueIcon value={vote.value} />{/if}
         </span>
         <strong><Text value={id === seat.id ? 'you' : name} /></strong>

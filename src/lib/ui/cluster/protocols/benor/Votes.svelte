@@ -23,7 +23,7 @@
 >
   {#each seats as { id, name, summary, condition } (id)}
     {#if summary?.instances}
-      {@const { value, tallies } = summary.instances.open}
+      {const { value, tallies } = $derived(summary.instances.open)}
       <tr>
         <th scope="row">
           <span class="phase number" style:background={eraColour(eraOf(summary), 1)}>
@@ -42,10 +42,10 @@
           {/if}
         </td>
         {#each tallies as { needed, votes }, step (step)}
-          <td class:few={needed <= 3}>
+          <td class={{ few: needed <= 3 }}>
             {#each { length: needed }, i}
-              {@const vote = votes[i]}
-              <span class="vote" class:missing={!vote}>
+              {const vote = $derived(votes[i])}
+              <span class={['vote', { missing: !vote }]}>
                 {#if vote}<ValueIcon value={vote.value} size={16} />{/if}
               </span>
             {/each}

@@ -11,9 +11,8 @@
 </script>
 
 <figure
-  class="stack tight"
+  class={['stack tight', { open: coin !== null }]}
   translate="no"
-  class:open={coin !== null}
   style:--round={eraColour(round, 1)}
 >
   <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
@@ -24,7 +23,7 @@
     {#if coin === null}<span aria-hidden="true">?</span><span class="unseen">closed</span>
     {:else}{bitLabel(coin)}{/if}
   </b>
-  <ul class="wrap tight" class:many={seals.length > 8}>
+  <ul class={['wrap tight', { many: seals.length > 8 }]}>
     {#each seals as { name, mine, share }, i (i)}
       <li class={share}>
         <span class="seal" aria-hidden="true">{marks[share]}</span>

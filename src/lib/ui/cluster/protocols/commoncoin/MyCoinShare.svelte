@@ -20,7 +20,7 @@
 </script>
 
 {#if round}
-  {@const envelope = coinViewOf(seats, [round])}
+  {const envelope = $derived(coinViewOf(seats, [round]))}
   <section class="stack" aria-label="My coin">
     <CoinEnvelope {envelope} />
     <h3><Text value="Round {round.round}: {describeCoin(envelope)}" /></h3>
@@ -31,7 +31,7 @@
         </p>
       {/if}
       {#each [1, 0] as const as side (side)}
-        {@const { verb, word } = coinOutcomeOf(round.left, side)}
+        {const { verb, word } = $derived(coinOutcomeOf(round.left, side))}
         <p>
           <b><Text value="If it shows {bitLabel(side)}:" /></b>
           <Text value={meanings[verb](word)} />
@@ -41,7 +41,7 @@
     {#if switches.includes(manualSharesSwitch.name)}
       <button
         type="button"
-        class:primary={open?.wantsToss}
+        class={{ primary: open?.wantsToss }}
         aria-disabled={!open?.wantsToss}
         onclick={() => operate({ type: 'toss' })}
       >

@@ -13,8 +13,8 @@
 </script>
 
 {#if view}
-  {@const { round, envelope, binding } = view.shown}
-  {@const { stage } = binding}
+  {const { round, envelope, binding } = $derived(view.shown)}
+  {const { stage } = $derived(binding)}
   <section class="stack" aria-label="The coin">
     <div class="now row wrap">
       <CoinEnvelope {envelope} />
@@ -25,11 +25,11 @@
           {#if stage === 'unbound'}
             <li class="left-out">Not confirmed</li>
           {:else}
-            <li class:done={stage === 'bound'}>Confirm</li>
-            <li class="bound" class:done={stage === 'bound'}>Votes final</li>
+            <li class={{ done: stage === 'bound' }}>Confirm</li>
+            <li class={['bound', { done: stage === 'bound' }]}>Votes final</li>
           {/if}
-          <li class:done={envelope.seals.some(({ share }) => share === 'given')}>Shares</li>
-          <li class:done={envelope.coin !== null}>Coin</li>
+          <li class={{ done: envelope.seals.some(({ share }) => share === 'given') }}>Shares</li>
+          <li class={{ done: envelope.coin !== null }}>Coin</li>
         </ol>
         <p role="status"><Explained text="{binding.text} {describeCoin(envelope)}" /></p>
       </div>
@@ -50,8 +50,8 @@
             {#each cells as cell, i (i)}
               <td>
                 {#if cell && !seats[i]?.liar}
-                  {@const { left, coin } = cell}
-                  {@const outcome = coin === null ? null : coinOutcomeOf(left, coin)}
+                  {const { left, coin } = $derived(cell)}
+                  {const outcome = $derived(coin === null ? null : coinOutcomeOf(left, coin))}
                   <span class="soft">
                     {left.length === 1
                       ? `only ${left.map(bitLabel).join()}`

@@ -48,16 +48,15 @@
             {seat.name}{#if seat.liar}<span class="tone-fail">, lies</span>{/if}
           </th>
           {#each names as _, i (i)}
-            {@const path = i === 0 ? '0' : `0${i}`}
-            {@const through = heard.filter((one) =>
-              isSigned ? one.path.endsWith(`${i}`) : one.path === path,
+            {const path = $derived(i === 0 ? '0' : `0${i}`)}
+            {const through = $derived(
+              heard.filter((one) => (isSigned ? one.path.endsWith(`${i}`) : one.path === path)),
             )}
-            {@const deeper = heard.filter((one) => one.path.slice(0, -1) === path)}
-            <td class:own={i === seat.index}>
+            {const deeper = $derived(heard.filter((one) => one.path.slice(0, -1) === path))}
+            <td class={{ own: i === seat.index }}>
               {#each through as one, at (at)}
                 <span
-                  class="order {orderLabel(one)}"
-                  class:hearsay={i > 0}
+                  class={['order', orderLabel(one), { hearsay: i > 0 }]}
                   style:--round={eraColour(one.path.length, 1)}
                 >
                   {orderLabel(one)}

@@ -14,10 +14,10 @@
 
 <ul class="stack" aria-label="What you were told">
   {#each heard as one, i (i)}
-    {@const sender = namesOnPath(one.path, names).at(-1) ?? ''}
+    {const sender = $derived(namesOnPath(one.path, names).at(-1) ?? '')}
     <li class="row">
       <i aria-hidden="true"><Text value={[...sender][0]} /></i>
-      <p class:hearsay={one.path.length > 1}>
+      <p class={{ hearsay: one.path.length > 1 }}>
         <span class="small soft">
           <Text value="{sender}{one.path.length === 1 ? ', who gives the order' : ''}" />
         </span>

@@ -21,7 +21,7 @@
 </script>
 
 {#if slot && observer}
-  {@const { n, proposals } = slot}
+  {const { n, proposals } = $derived(slot)}
   <section
     class="stack tight"
     aria-label="Slot {n}, as {observer.name} sees it"

@@ -63,7 +63,7 @@
   <section class="stack" aria-label="Block tree">
     <p class="leads number"><Text value={describeLeaders(merged)} /></p>
     <PipelineStages {pipeline} />
-    <p class="status number" class:trouble={trouble !== ''}>
+    <p class={['status number', { trouble: trouble !== '' }]}>
       <Explained text={trouble || rest || pipelineText} />
     </p>
     <div

@@ -29,7 +29,7 @@
       </thead>
       <tbody>
         {#each certificateFormRows(n, quorum, aggregate) as { form, signatures, bytes, chosen } (form)}
-          <tr class:chosen>
+          <tr class={{ chosen }}>
             <th scope="row">{form}{chosen ? ', here' : ''}</th>
             <td>{signatures}</td>
             <td class="right">{bytes}</td>

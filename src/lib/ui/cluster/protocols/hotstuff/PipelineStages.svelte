@@ -12,7 +12,7 @@
 
 <ol aria-label="Pipeline, {pipeline.text}">
   {#each pipeline.stages as { name, block, done } (name)}
-    <li class:here={block !== null}>
+    <li class={{ here: block !== null }}>
       <span class="name"><Text value={name} /></span>
       {#if block}
         <BlockBox {block} />

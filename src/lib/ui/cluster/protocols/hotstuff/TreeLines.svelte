@@ -14,8 +14,8 @@
 
 <svg width={layout.width} height={layout.height} aria-hidden="true">
   {#each layout.lines as line (line.key)}
-    <path class="line" class:faded={line.faded} d={line.path} stroke-width={line.width} />
-    {#if line.label}<text translate="no" x={line.x} y={line.y} class:faded={line.faded}>
+    <path class={['line', { faded: line.faded }]} d={line.path} stroke-width={line.width} />
+    {#if line.label}<text translate="no" x={line.x} y={line.y} class={{ faded: line.faded }}>
         {line.label}
       </text>{/if}
   {/each}

@@ -17,10 +17,9 @@
 
 <li class={row.kind} style:height="{treeRowHeight(row)}px">
   {#if row.kind === 'block'}
-    {@const { block } = row}
+    {const { block } = $derived(row)}
     <button
-      class="quiet"
-      class:chosen
+      class={['quiet', { chosen }]}
       type="button"
       tabindex={chosen ? 0 : -1}
       aria-label={row.description}

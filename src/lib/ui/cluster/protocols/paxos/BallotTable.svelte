@@ -29,16 +29,15 @@
         <th scope="row" style:padding-left="{Math.min(row.side, 3) * 1.5}em">
           <b>{row.ballot}{row.step > 0 ? `.${row.step}` : ''}</b>
           {row.owner}
-          <small class:overruled={row.isOverruled}>{row.note}</small>
+          <small class={{ overruled: row.isOverruled }}>{row.note}</small>
           {#if row.chosen}<small class="chosen">chosen here</small>{/if}
         </th>
         {#each row.cells as { card, promise, isClosed }, i (i)}
-          <td class:closed={isClosed}>
+          <td class={{ closed: isClosed }}>
             {#if card}
               <span
-                class="card"
+                class={['card', { chosen: card === row.chosen }]}
                 translate="no"
-                class:chosen={card === row.chosen}
                 style:background={card.colour}
               >
                 {card.name}

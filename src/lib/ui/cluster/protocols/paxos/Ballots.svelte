@@ -32,7 +32,7 @@
       <button aria-label="Later slot" disabled={!neighbour(1)} onclick={() => step(1)}>›</button>
       <span class="soft small">Seen from above: no replica sees this.</span>
     </header>
-    <div class="says row wrap" class:unknown={table.chosen && table.knowers.length === 0}>
+    <div class={['says row wrap', { unknown: table.chosen && table.knowers.length === 0 }]}>
       <p role="status"><Explained text={table.text} /></p>
       {#if table.chosen && table.knowers.length < seats.length}
         <ChosenValueTimer {time} slot={table.slot} />

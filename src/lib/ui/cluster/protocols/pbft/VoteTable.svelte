@@ -29,12 +29,12 @@
   <tbody>
     {#each matrix.rows as row (row.id)}
       <tr>
-        <th scope="row" class:mine={row.mine}>
+        <th scope="row" class={{ mine: row.mine }}>
           <span class="who">{row.name}</span>
           {#if row.primary}<span class="soft primary">primary</span>{/if}
         </th>
         {#each phases as { phase, letters } (phase)}
-          {@const mark = row.marks[phase]}
+          {const mark = $derived(row.marks[phase])}
           <td class={mark}>
             {#if phase === 'prePrepare' && !row.primary}
               <span class="unseen">only the primary proposes</span>
@@ -51,8 +51,8 @@
     <tr>
       <th scope="row">quorum</th>
       {#each phases as { phase } (phase)}
-        {@const tally = matrix.tallies[phase]}
-        <td class="number tally" class:reached={tally.have >= tally.needed}>{tally.text}</td>
+        {const tally = $derived(matrix.tallies[phase])}
+        <td class={['number tally', { reached: tally.have >= tally.needed }]}>{tally.text}</td>
       {/each}
     </tr>
   </tfoot>

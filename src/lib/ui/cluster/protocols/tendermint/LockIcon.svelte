@@ -8,7 +8,7 @@
   }: { readonly lock: ValueAtRound | null; readonly isOpen?: boolean } = $props();
 </script>
 
-<svg viewBox="0 0 24 30" aria-hidden="true" class:none={!lock}>
+<svg viewBox="0 0 24 30" aria-hidden="true" class={{ none: !lock }}>
   <path d={isOpen ? 'M7 13V7a5 5 0 0 1 9.6-2' : 'M7 13V9a5 5 0 0 1 10 0v4'} />
   <rect x="2" y="13" width="20" height="16" rx="3" style:fill={lock?.value.colour} />
   {#if lock}<text translate="no" x="12" y="25.5">{lock.round}</text>{/if}

@@ -12,7 +12,7 @@
   const { round, proposer, proposal, cells, precommits, outcome } = $derived(row);
 </script>
 
-<tbody translate="no" class:open={outcome === 'open'} aria-label="Round {round}">
+<tbody translate="no" class={{ open: outcome === 'open' }} aria-label="Round {round}">
   <tr>
     <th scope="rowgroup" colspan={2 * cells.length}>
       <div class="heading">
@@ -25,7 +25,7 @@
               : `with a proof from round ${proposal.validRound}`}
           {:else}No proposal from {proposer}{outcome === 'open' ? ' yet' : ''}{/if}
         </span>
-        <span class="outcome" class:decided={outcome === 'decided'}>
+        <span class={['outcome', { decided: outcome === 'decided' }]}>
           {#if outcome === 'decided'}decided
           {:else}{precommits} of {quorum} precommits{/if}
         </span>
@@ -34,14 +34,14 @@
   </tr>
   <tr class="votes">
     {#each cells as { prevote, precommit, isStressed }, place (place)}
-      <td class="first" class:stressed={isStressed}><VoteChip vote={prevote} {isNarrow} /></td>
+      <td class={['first', { stressed: isStressed }]}><VoteChip vote={prevote} {isNarrow} /></td>
       <td class="second"><VoteChip vote={precommit} {isNarrow} /></td>
     {/each}
   </tr>
   {#if cells.some(({ remark }) => remark)}
     <tr class="remarks">
       {#each cells as { remark, isStressed }, place (place)}
-        <td colspan="2" class:stressed={isStressed}>{remark}</td>
+        <td colspan="2" class={{ stressed: isStressed }}>{remark}</td>
       {/each}
     </tr>
   {/if}

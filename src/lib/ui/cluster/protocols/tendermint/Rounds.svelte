@@ -17,7 +17,7 @@
 </script>
 
 {#if table}
-  {@const { height, columns, rows, quorum, contest, values } = table}
+  {const { height, columns, rows, quorum, contest, values } = $derived(table)}
   <section class="stack tight" aria-label="Rounds of height {height}">
     <div class="says row">
       {#if contest}

@@ -20,9 +20,12 @@
   </p>{/if}
 <ol>
   {#each log.tail as entry, i (i)}
-    {@const isCommitted = entry.index <= log.commit}
-    {@const value = values.get(batchText(entry.batch))}
-    <li class:committed={isCommitted} title="Operation {entry.index}: {batchText(entry.batch)}">
+    {const isCommitted = $derived(entry.index <= log.commit)}
+    {const value = $derived(values.get(batchText(entry.batch)))}
+    <li
+      class={{ committed: isCommitted }}
+      title="Operation {entry.index}: {batchText(entry.batch)}"
+    >
       <b style:background={eraColour(entry.term, 0)}><i>v</i><Text value={entry.term} /></b>
       <span class="value" translate="no" style:background={value?.colour}>{value?.name}</span>
       <span class="unseen"><Text value={isCommitted ? 'committed' : 'not committed'} /></span>

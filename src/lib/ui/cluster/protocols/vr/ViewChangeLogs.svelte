@@ -19,7 +19,7 @@
 </script>
 
 {#snippet answer(column: CandidateLog, isYes: boolean | null, value: string)}
-  <td class:wins={column.wins} class:yes={isYes} class="answer">
+  <td class={['answer', { wins: column.wins, yes: isYes }]}>
     {#if isYes !== null}<Text
         value="{isYes ? '✓ yes' : '✗ no'}: {value}"
       />{:else if column.log}<Text value="already out" />{/if}
@@ -27,14 +27,16 @@
 {/snippet}
 
 {#if comparison}
-  {@const { view, stage, columns, text } = comparison}
-  {@const values = operationLabelsOf(columns)}
-  {@const heads = columns.map(({ name, turn, wins }) => ({
-    name,
-    below: `leads v${turn}`,
-    isChosen: wins,
-  }))}
-  {@const title = `${titles[stage]} view ${view}`}
+  {const { view, stage, columns, text } = $derived(comparison)}
+  {const values = $derived(operationLabelsOf(columns))}
+  {const heads = $derived(
+    columns.map(({ name, turn, wins }) => ({
+      name,
+      below: `leads v${turn}`,
+      isChosen: wins,
+    })),
+  )}
+  {const title = $derived(`${titles[stage]} view ${view}`)}
   <section class="stack tight" aria-label={title}>
     <h3><Text value={title} /></h3>
     <ScrollRegion role="group" label="Logs side by side">
@@ -42,7 +44,7 @@
         <tr>
           <th scope="row">Label</th>
           {#each columns as { id, log, absence, wins } (id)}
-            <td class:wins>
+            <td class={{ wins }}>
               {#if log}
                 <b class="label" style:background={eraColour(log.lastNormal, 0)}>
                   view {log.lastNormal}
@@ -55,7 +57,7 @@
           <tr>
             <th scope="row">Log</th>
             {#each columns as { id, log, wins } (id)}
-              <td class:wins>
+              <td class={{ wins }}>
                 {#if log}<LogColumn {log} {values} />{/if}
               </td>
             {/each}
@@ -77,7 +79,7 @@
           <tr>
             <td></td>
             {#each columns as { id, wins } (id)}
-              <td class:wins>
+              <td class={{ wins }}>
                 {#if wins}<b class="chosen">chosen</b>{/if}
               </td>
             {/each}

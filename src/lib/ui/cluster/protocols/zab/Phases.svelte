@@ -21,12 +21,12 @@
 >
   {#each seats as { id, name, summary, condition } (id)}
     {#if summary?.detail}
-      {@const { phase, label } = summary.detail as ZabDetail}
-      {@const reached = condition === 'running' ? phases.indexOf(phase) : -1}
+      {const { phase, label } = $derived(summary.detail as ZabDetail)}
+      {const reached = $derived(condition === 'running' ? phases.indexOf(phase) : -1)}
       <tr>
         <th scope="row">{name}</th>
         <td class="phase">
-          {#each phases as one, i (one)}<span class="step" class:reached={i <= reached}
+          {#each phases as one, i (one)}<span class={['step', { reached: i <= reached }]}
             ></span>{/each}
           {reached < 0 ? condition : phase}
         </td>

@@ -65,12 +65,12 @@
   {/each}
   {#if isSummary && isAcross}<span></span>{/if}
   {#each phases as { name, isNew, rule, arrows, silence }, i (i)}
-    <span class="label" class:new={isNew} translate="no">
+    <span class={['label', { new: isNew }]} translate="no">
       <b>
         {#each messageNameParts(name) as word, k (k)}{word}<wbr />{/each}
       </b>
     </span>
-    <div class="arrows" class:new={isNew} class:begun={name !== ''}>
+    <div class={['arrows', { new: isNew, begun: name !== '' }]}>
       <PhaseArrows
         lanes={lanesIn(i)}
         {isAcross}

@@ -27,7 +27,7 @@
 {:else if panel.type === 'chain'}<Chain chain={panel} />
 {:else if panel.type === 'bars'}<Bars chart={panel} />
 {:else}
-  {@const { Drawing } = featurePanelUiOf(panel, context.featureUis)}
+  {const { Drawing } = $derived(featurePanelUiOf(panel, context.featureUis))}
   <Drawing {panel} {context} />
 {/if}
 {#if key.length > 0}

@@ -60,8 +60,7 @@
 </script>
 
 <div
-  class="table"
-  class:lines={!isByColumn}
+  class={['table', { lines: !isByColumn }]}
   style:--head="{nameWidthMax + 1}em"
   style:grid-template-columns={isByColumn
     ? `auto ${trackSizes}`
@@ -81,11 +80,11 @@
   {/each}
   {#each tracks as one, t (t)}
     {#if one}
-      {@const { seat, place } = one}
-      {@const icon = iconOf(seat)}
-      {@const isStopped = seat.condition !== 'running'}
+      {const { seat, place } = $derived(one)}
+      {const icon = $derived(iconOf(seat))}
+      {const isStopped = $derived(seat.condition !== 'running')}
       <div class="head" style={area(1, t + 2)}>
-        <span class="who" class:fault={seat.liar || isStopped}>
+        <span class={['who', { fault: seat.liar || isStopped }]}>
           {#if icon}<Icon name={icon} />{/if}<SceneSeatName {seat} />
         </span>
         {#if hasStatuses}<small>
@@ -93,8 +92,8 @@
           </small>{/if}
       </div>
       {#each rows as row, r (r)}
-        {@const cell = row.cells[place]}
-        <div class="place" class:none={!cell} style={area(r + 2, t + 2)}>
+        {const cell = $derived(row.cells[place])}
+        <div class={['place', { none: !cell }]} style={area(r + 2, t + 2)}>
           {#if cell}
             <span class="held"><Cell {cell} isOld={isStopped && !cell.isMarked} /></span>
             {#if row.isConflict && !seat.liar && cell.state !== 'missing' && differs(row, t)}

@@ -13,13 +13,12 @@
   const lengthMs = $derived(largest([1.8 * elapsedMs, ...timers.map(({ ms }) => 1.05 * ms)]));
 </script>
 
-<div class="silence" class:down={!isAcross}>
+<div class={['silence', { down: !isAcross }]}>
   {#each silence.timers as timer, place (place)}
     <div class="lane">
       {#if timer}
         <span
-          class="timer"
-          class:ended={timer.isTimeout}
+          class={['timer', { ended: timer.isTimeout }]}
           style:flex-basis="{(100 * timer.ms) / lengthMs}%"
           style:--elapsed="{(100 * elapsedMs) / timer.ms}%"
         >

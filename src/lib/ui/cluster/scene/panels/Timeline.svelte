@@ -15,9 +15,7 @@
     <div class="track">
       {#each placeSpans(lane, lengthMs) as { cell, left, width, words, sequel }, i (i)}
         <div
-          class="span"
-          class:ongoing={sequel !== null}
-          class:bare={words !== 'inside'}
+          class={['span', { ongoing: sequel !== null, bare: words !== 'inside' }]}
           style:left="{left}%"
           style:width="{width}%"
         >

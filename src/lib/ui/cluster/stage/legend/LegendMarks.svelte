@@ -12,7 +12,10 @@
 </script>
 
 {#snippet entry(decision: string | null | undefined, border: 'solid' | 'dashed')}
-  <span class="entry {border}" class:filled={!instances} style:--era={eraColour(3, terms.firstEra)}>
+  <span
+    class={['entry', border, { filled: !instances }]}
+    style:--era={eraColour(3, terms.firstEra)}
+  >
     <b><Text value={terms.eraLabel(3)} /></b><Text value={decision} />
   </span>
 {/snippet}

@@ -37,8 +37,8 @@
           {#each cells as cell, i (i)}
             <td>
               {#if cell}
-                {@const { input, decision, phase } = cell}
-                <span class="cell" class:decided={decision !== null}>
+                {const { input, decision, phase } = $derived(cell)}
+                <span class={['cell', { decided: decision !== null }]}>
                   <b class="number" style:background={eraColour(phase, terms.firstEra)}>
                     <span class="unseen"><Text value={terms.era} /></span>
                     <Text value={terms.eraLabel(phase)} />

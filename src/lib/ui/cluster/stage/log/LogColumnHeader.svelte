@@ -20,10 +20,10 @@
   );
 </script>
 
-<span class="owner" class:upright={isUpright}>
+<span class={['owner', { upright: isUpright }]}>
   <span class="who">
     {#if isLeading(seat)}<Icon name="crown" size={13} />{/if}
-    <span class="name ellipsis" class:mine={seat.mine} translate="no">{seat.name}</span>
+    <span class={['name ellipsis', { mine: seat.mine }]} translate="no">{seat.name}</span>
   </span>
   {#if heardLaterMs > 0}
     <span class="note">

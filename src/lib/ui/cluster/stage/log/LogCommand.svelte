@@ -20,7 +20,7 @@
     <Text value="{versions.length} versions" />
   </b>{/if}
 {#each versions as { batch }, i (i)}
-  {@const value = values[i]}
+  {const value = $derived(values[i])}
   <p>
     {#if value}
       <i translate="no" style:background={value.colour}>

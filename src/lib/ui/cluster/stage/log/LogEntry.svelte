@@ -33,10 +33,14 @@
 {#if cell.kind === 'entry'}
   <!-- Entries cannot be focused: there are too many, and the arrow keys already reach every moment. -->
   <button
-    class="entry"
-    class:committed={cell.committed}
-    class:unstored={notStored !== null}
-    class:removed={removedAfterMs !== undefined}
+    class={[
+      'entry',
+      {
+        committed: cell.committed,
+        unstored: notStored !== null,
+        removed: removedAfterMs !== undefined,
+      },
+    ]}
     style:--era={eraColour(cell.entry.term, terms.firstEra)}
     type="button"
     tabindex="-1"
@@ -55,7 +59,7 @@
     <span class="later"><Text value="removed {formatDuration(removedAfterMs)} later" /></span>
   {/if}
 {:else if cell.kind === 'older'}
-  <span class="entry older" class:committed={cell.committed} class:unstored={notStored !== null}>
+  <span class={['entry older', { committed: cell.committed, unstored: notStored !== null }]}>
     <span class="unseen">
       <Text value={cell.committed ? terms.committedWord : `not ${terms.committedWord}`} />
     </span>

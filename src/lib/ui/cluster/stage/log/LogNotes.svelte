@@ -30,7 +30,7 @@
         text="The {room.screen.terms.noop} is an entry without a command."
       />{/if}
     {#if twice}
-      {@const about = `“${twice}” stands here more than once`}
+      {const about = $derived(`“${twice}” stands here more than once`)}
       <Text value="{about}." />
       <WhyButton {about} why={duplicateCommandExplanation} />
     {/if}

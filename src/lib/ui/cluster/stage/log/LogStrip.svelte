@@ -42,13 +42,12 @@
 </script>
 
 <section
-  class:narrow={isNarrow}
-  class:divided={logs.length > 1}
+  class={{ narrow: isNarrow, divided: logs.length > 1 }}
   aria-label="Log strip"
   bind:clientWidth={width}
 >
   {#each logs as { title, isOutdated, cards }, i (i)}
-    <div class="log" class:outdated={isOutdated}>
+    <div class={['log', { outdated: isOutdated }]}>
       <div class="title">
         <h2 class="ellipsis"><Text value={title} /></h2>
         {#if isOutdated}

@@ -86,7 +86,7 @@
           </th>
           <th class="command" scope="col">command</th>
           {#each seats as seat (seat.id)}
-            <th class="cell" scope="col" class:stale={seat.stale}>
+            <th class={['cell', { stale: seat.stale }]} scope="col">
               <LogColumnHeader {seat} {isUpright} first={rows[0]?.index ?? 1} />
             </th>
           {/each}
@@ -95,15 +95,14 @@
       <tbody>
         <!-- Rows are keyed modulo the row count, so that a new row reuses the DOM elements of the row it pushes out. -->
         {#each rows as row (row.index % height)}
-          {@const values = versionLabelsOf(row, { charactersMax, empty: terms.noop })}
+          {const values = $derived(versionLabelsOf(row, { charactersMax, empty: terms.noop }))}
           <tr>
             <th class="index number" translate="no" scope="row">{row.index}</th>
             <td class="command"><LogCommand versions={row.versions} {values} /></td>
             {#each seats as seat, i (seat.id)}
-              {@const cell = row.cells[i] ?? { kind: 'none' }}
+              {const cell = $derived(row.cells[i] ?? { kind: 'none' })}
               <td
-                class:frontier={seat.summary?.commitIndex === row.index}
-                class:stale={seat.stale}
+                class={{ frontier: seat.summary?.commitIndex === row.index, stale: seat.stale }}
                 title={title(seat, row.index, cell)}
               >
                 <LogEntry

@@ -24,15 +24,14 @@
   const description = $derived(describeStripCard(card, seats));
 </script>
 
-<li class={tone} class:conflict={isConflict} title={description}>
+<li class={[tone, { conflict: isConflict }]} title={description}>
   <span class="unseen"><Text value={description} /></span>
   <p class="what mono" aria-hidden="true" translate="no">
     <span class="place soft ellipsis">{card.place}</span>
     {#each card.versions as { text, colour, hasLost }, i (i)}
       {#if i > 0}<b class="tone-fail">≠</b>{/if}
       <span
-        class="version ellipsis"
-        class:lost={hasLost}
+        class={['version ellipsis', { lost: hasLost }]}
         style:background={isConflict ? colour : null}
       >
         {text}

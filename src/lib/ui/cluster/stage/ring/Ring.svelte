@@ -134,22 +134,21 @@
   bind:this={element}
   bind:clientWidth={ring.width}
   bind:clientHeight={ring.height}
-  class="ring"
-  class:wall={isWall}
-  class:gliding={ring.isGliding}
-  class:divided={ring.sides.length > 1}
+  class={['ring', { wall: isWall, gliding: ring.isGliding, divided: ring.sides.length > 1 }]}
   role="group"
   aria-label="Ring of {seats.length} replicas"
 >
   <i class="em" bind:contentRect={null, measureEm}></i>
   {#if ring.isReady}
-    {@const { layout, sides, placeOf, cutOff, names, em, isCrowd } = ring}
-    {@const { radius, fonts } = layout}
+    {const { layout, sides, placeOf, cutOff, names, em, isCrowd } = $derived(ring)}
+    {const { radius, fonts } = $derived(layout)}
     {#if sides.length > 1}
-      {@const members = sides.map((side) =>
-        formatShortList(
-          side.seats.map(({ name }) => name),
-          8,
+      {const members = $derived(
+        sides.map((side) =>
+          formatShortList(
+            side.seats.map(({ name }) => name),
+            8,
+          ),
         ),
       )}
       <RingPanels
@@ -161,34 +160,39 @@
       />
     {/if}
     {#key ring.arrangement}
-      <svg class="links" class:faint={lie} aria-hidden="true">
+      <svg class={['links', { faint: lie }]} aria-hidden="true">
         {#each sides as side, i (i)}
-          {@const onPress = onLink && ((peer: SeatView) => onLink(linkToggleOf(seats, peer)))}
+          {const onPress = $derived(
+            onLink && ((peer: SeatView) => onLink(linkToggleOf(seats, peer))),
+          )}
           <RingLinks seats={side.seats} {placeOf} {radius} {cutOff} {onPress} />
         {/each}
       </svg>
     {/key}
     {#if ring.forkMark}<RingFork mark={ring.forkMark} {radius} />{/if}
     {#if lie}
-      {@const stage = { area: ring.area, placeOf, taken: ring.taken, font: fonts.status }}
+      {const stage = $derived({ area: ring.area, placeOf, taken: ring.taken, font: fonts.status })}
       <RingLie {lie} {stage} reach={haloRadii * radius} {nameOf} faces={ring.faces} />
     {/if}
     {#each seats as seat, i (seat.id)}
-      {@const { id } = seat}
-      {@const place = placeOf.get(id) as RingPlace}
-      {@const { label, crown } = place}
-      {@const isCutOff = cutOff.has(id)}
-      {@const look = ring.lookOf(id)}
-      {@const isMine = seat.mine && !isWall}
-      {@const initials = ring.initials[i] as string}
-      {@const name =
+      {const { id } = $derived(seat)}
+      {const place = $derived(placeOf.get(id) as RingPlace)}
+      {const { label, crown } = $derived(place)}
+      {const isCutOff = $derived(cutOff.has(id))}
+      {const look = $derived(ring.lookOf(id))}
+      {const isMine = $derived(seat.mine && !isWall)}
+      {const initials = $derived(ring.initials[i] as string)}
+      {const name = $derived(
         label &&
-        fittingNameOf(
-          { name: seat.name, mine: isMine },
-          { names, initials },
-          label.width / fonts.name,
-        )}
-      {@const isPressable = onOpen !== undefined || (!isWall && !name?.startsWith(seat.name))}
+          fittingNameOf(
+            { name: seat.name, mine: isMine },
+            { names, initials },
+            label.width / fonts.name,
+          ),
+      )}
+      {const isPressable = $derived(
+        onOpen !== undefined || (!isWall && !name?.startsWith(seat.name)),
+      )}
       <RingReplica
         {place}
         label={seatSentence(seat, quorum, room.screen)}
@@ -217,7 +221,7 @@
         />
       </RingReplica>
       {#if label && name !== null}
-        {@const isStill = clock.rate === 0 || seat.condition === 'frozen'}
+        {const isStill = $derived(clock.rate === 0 || seat.condition === 'frozen')}
         <RingLabel
           box={label}
           {fonts}
@@ -262,7 +266,9 @@
       isFaint={Boolean(lie)}
     />
     {#if dragged && draggedSeat}
-      {@const forecast = `Drop ${draggedSeat.name} here, and ${moveForecastOf(sides, draggedSeat, quorum)}.`}
+      {const forecast = $derived(
+        `Drop ${draggedSeat.name} here, and ${moveForecastOf(sides, draggedSeat, quorum)}.`,
+      )}
       <DraggedReplica
         at={dragged.at}
         {radius}

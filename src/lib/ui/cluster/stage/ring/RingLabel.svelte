@@ -33,9 +33,7 @@
   <NameTag text={name} {isMine} {hasDock} />
   {#if box.statusLines > 0}
     <span
-      class="standing number"
-      class:ellipsis={box.statusLines === 1}
-      class:wraps={box.statusLines > 1}
+      class={['standing number', { ellipsis: box.statusLines === 1, wraps: box.statusLines > 1 }]}
       style:font-size="{fonts.status}px"
     >
       {#each shown as { text, tone }, i (i)}

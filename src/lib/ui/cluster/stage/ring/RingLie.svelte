@@ -29,8 +29,8 @@
 </script>
 
 {#snippet arrow(from: Point, to: Point)}
-  {@const tip = stepTowards(to, from, reach)}
-  {@const base = stepTowards(tip, from, stage.font / 2)}
+  {const tip = $derived(stepTowards(to, from, reach))}
+  {const base = $derived(stepTowards(tip, from, stage.font / 2))}
   <path d="M{from.x} {from.y}L{base.x} {base.y}" />
   <path
     class="head"
@@ -54,10 +54,10 @@
         </g>
       {/each}
       {#each layout.cards as { box, to }, i (i)}
-        <g class="told" class:many={to.length > 4}>
+        <g class={['told', { many: to.length > 4 }]}>
           {#if box}
-            {@const middle = centreOf(box)}
-            {@const start = stepTowards(layout.liar, middle, reach)}
+            {const middle = $derived(centreOf(box))}
+            {const start = $derived(stepTowards(layout.liar, middle, reach))}
             <path class="trunk" d="M{start.x} {start.y}L{middle.x} {middle.y}" />
           {/if}
           {#each to as place, j (j)}

@@ -42,11 +42,11 @@
 
 <path class="sound" d={sound} />
 {#each faulty as { a, b, cutAtoB, cutBtoA } (a + b)}
-  {@const [from, to] = cutAtoB ? lineOf(a, b) : lineOf(b, a)}
+  {const [from, to] = $derived(cutAtoB ? lineOf(a, b) : lineOf(b, a))}
   <path class={cutAtoB || cutBtoA ? 'cut' : 'disturbed'} d={pathOf([from, to])} />
   {#if cutAtoB || cutBtoA}
     <!-- The mark is off-centre, because with an even number of replicas several links cross in the middle. -->
-    {@const { x, y } = interpolatePoint(from, to, 0.35)}
+    {const { x, y } = $derived(interpolatePoint(from, to, 0.35))}
     <g transform="translate({x} {y}) rotate({headingDegrees(from, to)}) scale({markScale})">
       <CutMark isOneWay={cutAtoB !== cutBtoA} />
     </g>

@@ -32,10 +32,10 @@
   const dotsMax = 120;
 </script>
 
-<svg class:faint={isFaint} aria-hidden="true">
+<svg class={{ faint: isFaint }} aria-hidden="true">
   {#each flights.slice(-dotsMax) as flight (flight.id)}
-    {@const from = placeOf.get(flight.from)}
-    {@const to = placeOf.get(flight.to)}
+    {const from = $derived(placeOf.get(flight.from))}
+    {const to = $derived(placeOf.get(flight.to))}
     {#if from && to}
       <MessageDot {flight} {from} {to} nodeRadius={radius} {clock} {colour} {isBare} />
     {/if}

@@ -51,14 +51,14 @@
   {#if hasVotes}
     <svg class="votes" viewBox="-5 -6 {10 * voters} 12" style:--voters={voters}>
       {#each { length: voters } as _, i (i)}
-        <circle class:have={i < votes} cx={10 * i} r="3.4" />
+        <circle class={{ have: i < votes }} cx={10 * i} r="3.4" />
       {/each}
       <path d="M{10 * quorum - 5} -6V6" />
     </svg>
   {/if}
   {#if timer}<TimerArc timer={{ startedAt: timer.setAt, durationMs: timer.ticks }} {clock} />{/if}
   {#if kept > 0}
-    <b class="waiting" class:held={seat.held} translate="no">{kept > 9 ? '9+' : kept}</b>
+    <b class={['waiting', { held: seat.held }]} translate="no">{kept > 9 ? '9+' : kept}</b>
   {/if}
 </ReplicaSign>
 

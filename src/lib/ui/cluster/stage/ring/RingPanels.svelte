@@ -31,11 +31,11 @@
 </script>
 
 {#each panels as { box, heading }, i (i)}
-  {@const before = panels[i - 1]}
+  {const before = $derived(panels[i - 1])}
   {#if before}
     <div style={boxStyle(gapBetween(before.box, box))}><Zigzag isHorizontal={isStacked} /></div>
   {/if}
-  <div class="panel" class:target={i === target} style={boxStyle(box)}></div>
+  <div class={['panel', { target: i === target }]} style={boxStyle(box)}></div>
   {#if heading}
     <p class="heading" style={boxStyle(heading)}>
       <strong class="number tone-{headings[i]?.tone}" style:font-size="{fonts.heading}px">

@@ -78,10 +78,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (it has a tabindex only together with the role of a button) -->
 <div
   bind:this={element}
-  class="node"
-  class:pressable={onPress}
-  class:movable={moves}
-  class:dragged={isDragged}
+  class={['node', { pressable: onPress, movable: moves, dragged: isDragged }]}
   style:left="{place.x}px"
   style:top="{place.y}px"
   role={onPress ? 'button' : 'img'}

@@ -99,8 +99,7 @@
   bind:this={popover}
   {@attach show}
   {@attach lightDismiss(close, anchor)}
-  class="popover"
-  class:in-row={isRow}
+  class={['popover', { 'in-row': isRow }]}
   popover="manual"
   role="dialog"
   tabindex="-1"
@@ -108,8 +107,8 @@
   onclick={({ target }) => (target as Element).closest('button, a') && close('inside')}
 >
   <header>
-    <b class:unseen={isRow}><Text value="{seat.name}{seat.mine ? ' · you' : ''}" /></b>
-    <p class="small soft" class:unseen={isRow}><Text value={status} /></p>
+    <b class={{ unseen: isRow }}><Text value="{seat.name}{seat.mine ? ' · you' : ''}" /></b>
+    <p class={['small soft', { unseen: isRow }]}><Text value={status} /></p>
     {#if hasDock}
       <p class="small tone-ok"><Text value="“Crash” and “Lie…” now act on {seat.name}." /></p>
     {/if}

@@ -123,14 +123,14 @@
 </script>
 
 <DockCard title="What is for lunch?" {line} isAnnounced>
-  <div class="words" class:typing={typed !== ''}>
+  <div class={['words', { typing: typed !== '' }]}>
     <WordButtons present={lunch} disabled={past !== null} onPress={pressWord} />
   </div>
   <form {onsubmit}>
     <input
       bind:this={field}
       bind:value={typed}
-      class:mono={typed !== ''}
+      class={{ mono: typed !== '' }}
       data-command
       translate="no"
       placeholder="a word"
@@ -147,7 +147,7 @@
       onkeydown={({ key }) => (isOpen ||= key === 'ArrowUp')}
       oninput={onInput}
     />
-    <button bind:this={sendButton} class:primary={typed !== ''} disabled={past !== null}>
+    <button bind:this={sendButton} class={{ primary: typed !== '' }} disabled={past !== null}>
       Send
     </button>
   </form>

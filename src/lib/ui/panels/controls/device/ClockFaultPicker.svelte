@@ -66,7 +66,7 @@
 </div>
 <p class="small" role="status">
   <Explained text={`${shown} ${effect}`.trim()} />
-  <strong class:tone-unknown={!isSafe}><Explained text={outcome} /></strong>
+  <strong class={{ 'tone-unknown': !isSafe }}><Explained text={outcome} /></strong>
 </p>
 <button class="primary" type="button" onclick={setClock}>
   <Text value={label} />

@@ -64,9 +64,9 @@
       />
       <strong>You come back as a newcomer, and watch until the cluster is changed.</strong>
     {:else}
-      {@const { effect, outcome, isSafe } = diskForecast(disk, view, seat)}
+      {const { effect, outcome, isSafe } = $derived(diskForecast(disk, view, seat))}
       <Explained text={effect} />
-      <strong class:tone-unknown={!isSafe}><Explained text={outcome} /></strong>
+      <strong class={{ 'tone-unknown': !isSafe }}><Explained text={outcome} /></strong>
     {/if}
   </p>
   {#if refusal === null && kind === 'Wiped'}

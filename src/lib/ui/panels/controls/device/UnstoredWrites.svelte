@@ -23,9 +23,9 @@
   });
 </script>
 
-<div class="row small number" class:wash-fail={isLost} role="group" aria-label="Lying disk">
+<div class={['row small number', { 'wash-fail': isLost }]} role="group" aria-label="Lying disk">
   <svg viewBox="0 0 40 32" width="40" height="32" aria-hidden="true">
-    <g class:tipped={isLost}>
+    <g class={{ tipped: isLost }}>
       <path class="tray" d="M6 10v17h28V10" />
       {#each { length: isLost ? 0 : Math.min(writes, sheetsMax) } as _, i (i)}
         <path class="sheet" d="M10 {23 - 3.5 * i}h20" />

@@ -88,7 +88,7 @@
       type="number"
       min="0"
       aria-label={name}
-      class:changed={change}
+      class={{ changed: change }}
       value={Number.isNaN(value) ? '' : value}
       oninput={({ currentTarget }) => set('number', currentTarget.valueAsNumber)}
     />
@@ -111,7 +111,7 @@
     <select
       aria-label={name}
       translate="no"
-      class:changed={change}
+      class={{ changed: change }}
       {value}
       onchange={({ currentTarget }) => set(isDigest ? 'digest' : 'member', currentTarget.value)}
     >
@@ -119,7 +119,7 @@
     </select>
   {/if}
   {#if mayOmit}
-    {@const label = isOmitted ? 'Put back' : 'Leave out'}
+    {const label = $derived(isOmitted ? 'Put back' : 'Leave out')}
     <button
       class="quiet"
       type="button"

@@ -44,7 +44,7 @@
 </script>
 
 <footer class="stack tight small">
-  <p class:tone-fail={error} class:soft={!error} role="status"><Text value={error || remark} /></p>
+  <p class={{ 'tone-fail': error, soft: !error }} role="status"><Text value={error || remark} /></p>
   {#if mayPrepare && !view.mayStopClocks}
     <p>
       The clocks run here, so this edit may come too late. The next message can leave with it at
@@ -58,7 +58,7 @@
     {#each acts as act (act)}
       <button
         type="button"
-        class:primary={act === 'deliver' && !send?.isReady}
+        class={{ primary: act === 'deliver' && !send?.isReady }}
         onclick={() => onAct({ type: act, ids: [row.id] })}
       >
         <Text value={act === 'deliver' && row.direction === 'out' ? 'Send' : labels[act]} />
@@ -66,8 +66,7 @@
     {/each}
     {#if send}
       <button
-        class="send"
-        class:primary={send.isReady}
+        class={['send', { primary: send.isReady }]}
         type="button"
         aria-disabled={!send.isReady}
         onclick={() => send.isReady && onSend()}

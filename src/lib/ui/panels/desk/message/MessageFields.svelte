@@ -38,7 +38,7 @@
 
 {#snippet controls(field: Field)}
   {#if edit}
-    {@const { draft, preview, members } = edit}
+    {const { draft, preview, members } = $derived(edit)}
     <FieldEditor {field} {draft} {preview} {members} {reader} {allows} {onChange} />
   {/if}
 {/snippet}
@@ -51,8 +51,8 @@
       </strong>
     </p>
     {#if edit.wordPath}
-      {@const path = edit.wordPath}
-      {@const command = commandOf(partAt(opened.message, path))}
+      {const path = $derived(edit.wordPath)}
+      {const command = $derived(commandOf(partAt(opened.message, path)))}
       <p class="columns">
         <span class="soft" translate="no">{lunchKey}</span>
         <span>

@@ -33,7 +33,7 @@
     </p>
     <ul class="stack tight">
       {#each reactions as reaction ([reaction.version.text, reaction.verdict, reaction.text, ...reaction.to].join())}
-        {@const { label, tone } = verdicts[reaction.verdict]}
+        {const { label, tone } = $derived(verdicts[reaction.verdict])}
         <li>
           <strong translate="no">{reaction.to.map(nameOf).join(', ')}:</strong>
           <strong class={tone}><Text value={label} /></strong>
@@ -44,9 +44,10 @@
       {/each}
     </ul>
     {#if conviction}
-      {@const { holders, title, name, claim } = conviction}
-      {@const seen =
-        holders.length > 0 ? `${formatShortList(holders.map(nameOf))} saw both, and ` : ''}
+      {const { holders, title, name, claim } = $derived(conviction)}
+      {const seen = $derived(
+        holders.length > 0 ? `${formatShortList(holders.map(nameOf))} saw both, and ` : '',
+      )}
       <p>
         <strong class="tone-fail"><Text value="Then {seen}you were convicted." /></strong>
         <WhyButton

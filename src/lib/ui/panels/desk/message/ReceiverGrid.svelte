@@ -28,11 +28,10 @@
 </script>
 
 {#snippet box(version: Version, some: readonly ReplicaId[], name: string, text: string)}
-  {@const label = labels[version]}
-  {@const isOn = some.every((one) => receivers[version].includes(one))}
+  {const label = $derived(labels[version])}
+  {const isOn = $derived(some.every((one) => receivers[version].includes(one)))}
   <label
-    class:chosen={isOn}
-    class:coloured={isOn && label?.value !== undefined}
+    class={{ chosen: isOn, coloured: isOn && label?.value !== undefined }}
     style:--colour={filteredValueColour(label?.value ?? null)}
   >
     <input
@@ -57,7 +56,7 @@
   </fieldset>
 {:else}
   {#each versions.toReversed() as version (version)}
-    {@const label = labels[version]}
+    {const label = $derived(labels[version])}
     {#if label}
       <fieldset class="many small">
         <legend>

@@ -20,7 +20,7 @@
   autocomplete="off"
   autocapitalize="off"
   spellcheck="false"
-  class:changed={change?.type === 'word'}
+  class={{ changed: change?.type === 'word' }}
   value={change?.type === 'word' ? change.value : ''}
   oninput={({ currentTarget: { value } }) =>
     onChange(path, value.trim() === '' ? null : { type: 'word', path, value })}

@@ -52,9 +52,9 @@
       </p>{/if}
     <div class="sides">
       {#each both as timeline, i (i)}
-        {@const { number } = i === 0 ? own : other}
-        {@const { header, seats } = simulatedPicture(timeline.last, cluster.viewContext)}
-        {@const lines = timeline.run.events.filter(({ moment }) => moment >= divergedAt)}
+        {const { number } = $derived(i === 0 ? own : other)}
+        {const { header, seats } = $derived(simulatedPicture(timeline.last, cluster.viewContext))}
+        {const lines = $derived(timeline.run.events.filter(({ moment }) => moment >= divergedAt))}
         <section aria-label="Branch {number}" style:order={number}>
           <h3><Text value="The end of branch {number}" /></h3>
           <p><Text value={captionOf({ header, seats })} /></p>
@@ -71,7 +71,7 @@
           <h3>Since they parted</h3>
           <ol class="small">
             {#each lines as { id, text, tone } (id)}
-              <li class:tone-fail={tone === 'warning'}><Text value={text} /></li>
+              <li class={{ 'tone-fail': tone === 'warning' }}><Text value={text} /></li>
             {:else}
               <li class="soft">Nothing has happened.</li>
             {/each}

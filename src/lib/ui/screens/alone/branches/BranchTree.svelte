@@ -24,7 +24,7 @@
         {#each children as child, i (i)}{@render node(child)}{/each}
       </ul>
     {:else}
-      {@const isShown = branch === cluster.branch.number}
+      {const isShown = $derived(branch === cluster.branch.number)}
       <button
         class="quiet"
         type="button"

@@ -33,7 +33,7 @@
 </script>
 
 {#if decision}
-  {@const { at, text } = decision}
+  {const { at, text } = $derived(decision)}
   <p role="status"><Text value={text} /></p>
   <p class="small soft">
     Each tested future ends the faults, and lets another replica act first. This is a test, not a

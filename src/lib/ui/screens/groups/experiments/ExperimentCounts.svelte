@@ -22,8 +22,8 @@
 
 <ul aria-label="Our counts">
   {#each counts as count, i (count.experiment)}
-    {@const { tone, icon } = lookOf(count)}
-    {@const apart = describeApart(count)}
+    {const { tone, icon } = $derived(lookOf(count))}
+    {const apart = $derived(describeApart(count))}
     <li class={tone}>
       <p class="title"><Text value={experimentTexts[count.experiment].title} /></p>
       <p class="number">

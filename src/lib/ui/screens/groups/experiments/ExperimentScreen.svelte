@@ -39,7 +39,7 @@
   <GroupBanner {groups} />
   <main>
     {@render notes()}
-    <div class="picture" class:drawn={lie}>
+    <div class={['picture', { drawn: lie }]}>
       {#if lie}<LiePicture {lie} names={lieNames} />{:else}<Ring
           picture={view}
           wording={plainWordingOf(view)}

@@ -41,7 +41,7 @@
   </li>
 {/snippet}
 
-<div class="lie" class:crowded={honest.length > 4} style:--columns={honest.length}>
+<div class={['lie', { crowded: honest.length > 4 }]} style:--columns={honest.length}>
   <ul class="liars" aria-label="Liars">
     {#each [...leader, ...accomplices] as one, i (i)}{@render liar(one)}{/each}
   </ul>
@@ -52,8 +52,8 @@
   <p class="label says" aria-hidden="true">copy says</p>
   <ul class="honest" aria-label="Honest replicas">
     {#each honest as { name, told, says }, i (i)}
-      {@const word = says === null ? null : wordOfLie(lie, says)}
-      {@const before = honest[i - 1]?.says ?? null}
+      {const word = $derived(says === null ? null : wordOfLie(lie, says))}
+      {const before = $derived(honest[i - 1]?.says ?? null)}
       <li>
         <p><span class="unseen">Was told</span> <WordChip word={wordOfLie(lie, told)} /></p>
         {#if says !== null && says !== told}<span class="outvoted soft">outvoted</span>{:else}<Icon
@@ -70,7 +70,7 @@
           />
           <span class="unseen"><Text value="The copy says {word ?? 'neither word'}." /></span>
           {#if says !== null && before !== null}
-            <b class="sign" class:tone-fail={says !== before} aria-hidden="true" translate="no">
+            <b class={['sign', { 'tone-fail': says !== before }]} aria-hidden="true" translate="no">
               {says === before ? '=' : '≠'}
             </b>
           {/if}

@@ -31,7 +31,7 @@
   );
 </script>
 
-<table class:crowded={columns.length > 4}>
+<table class={{ crowded: columns.length > 4 }}>
   <caption>
     <Text
       value="A word needs a quorum: votes from {lie.quorum} of the {lie.seats.length} replicas."
@@ -41,7 +41,7 @@
     <tr>
       <td class="word"></td>
       {#each columns as seat, i (i)}
-        <th scope="col" class:liar={isLiar(seat)}>
+        <th scope="col" class={{ liar: isLiar(seat) }}>
           <bdi class="ellipsis" translate="no">{seat.name}</bdi>
           {#if isLiar(seat)}<span class="tone-fail">liar</span>{/if}
         </th>
@@ -54,8 +54,8 @@
       <tr>
         <th scope="row"><WordChip {word} /></th>
         {#each columns as seat, i (i)}
-          <td class:liar={isLiar(seat)}>
-            <span class="vote" class:given={votes[i]} style:--colour={valueColour(word)}>
+          <td class={{ liar: isLiar(seat) }}>
+            <span class={['vote', { given: votes[i] }]} style:--colour={valueColour(word)}>
               {#if votes[i]}<Icon name="hand" size="1.3em" />{/if}
               <span class="unseen"><Text value={votes[i] ? 'can vote for it' : 'cannot'} /></span>
             </span>

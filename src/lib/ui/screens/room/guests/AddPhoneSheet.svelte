@@ -61,7 +61,7 @@
       {#if problem === ''}<p>Scan the code, and give a name. Your phone becomes a replica.</p>{/if}
     {/each}
   </div>
-  <div class="qr" class:faded={problem !== '' || isDone} class:useless={problem !== ''}>
+  <div class={['qr', { faded: problem !== '' || isDone, useless: problem !== '' }]}>
     <div><QrCode text={url} label="QR code of {url}" /></div>
     {#if isDone}<span class="done"><Icon name="check" size={72} /></span>{/if}
   </div>

@@ -18,7 +18,7 @@
 </script>
 
 {#snippet turn(by: 1 | -1, label: string)}
-  {@const isEnd = hints[shown + by] === undefined}
+  {const isEnd = $derived(hints[shown + by] === undefined)}
   <button
     class="icon"
     type="button"

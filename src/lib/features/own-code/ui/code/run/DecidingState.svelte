@@ -33,7 +33,7 @@
   </p>
   <code class="ellipsis" translate="no">{code}</code>
   {#each variables as variable (variable.name)}
-    {@const origin = stateBefore(variable, frame.number)}
+    {const origin = $derived(stateBefore(variable, frame.number))}
     <p>
       <VariableValue {variable} step={frame.number} />
       {#if origin && origin.step > 0}

@@ -36,15 +36,13 @@
               {#if replicas.length > 1}<Text value="and {replicas.length - 1} more" />{/if}
             </th>
             {#each columns as index, k (k)}
-              {@const entry = log[(index ?? 0) - 1]}
+              {const entry = $derived(log[(index ?? 0) - 1])}
               <td>
                 {#if index === null}
                   {#if log.length > (columns[k - 1] ?? 0)}…{/if}
                 {:else if entry}
                   <span
-                    class="entry"
-                    class:committed={index <= committed}
-                    class:fresh={index > kept}
+                    class={['entry', { committed: index <= committed, fresh: index > kept }]}
                     style:--term={eraColour(entry.term, 1)}
                     title={entry.command?.slice(0, charactersMax) ?? 'null'}
                     translate="no"

@@ -62,8 +62,7 @@
 </script>
 
 <div
-  class="ring"
-  class:crowded
+  class={['ring', { crowded }]}
   style:--disc="{disc}px"
   role="img"
   aria-label={description}
@@ -73,8 +72,7 @@
   <svg>
     {#each links as [a, b] (`${a} ${b}`)}
       <path
-        class="link"
-        class:cut={cutOff.includes(a) || cutOff.includes(b)}
+        class={['link', { cut: cutOff.includes(a) || cutOff.includes(b) }]}
         d="M{placeOf(a).x} {placeOf(a).y}L{placeOf(b).x} {placeOf(b).y}"
       />
     {/each}
@@ -87,14 +85,18 @@
   </svg>
   <p class="soft">The number is the term.</p>
   {#each replicas as { role, term }, i (i)}
-    {@const { x, y } = placeOf(i + 1)}
+    {const { x, y } = $derived(placeOf(i + 1))}
     <div
-      class="replica"
-      class:top={i === 0 && !crowded}
-      class:leads={role === 'leader'}
-      class:away={crowded && cutOff.includes(i + 1)}
-      class:acts={frame.number > 0 && actor === i + 1}
-      class:fails={frame.failure?.replica === i + 1}
+      class={[
+        'replica',
+        {
+          top: i === 0 && !crowded,
+          leads: role === 'leader',
+          away: crowded && cutOff.includes(i + 1),
+          acts: frame.number > 0 && actor === i + 1,
+          fails: frame.failure?.replica === i + 1,
+        },
+      ]}
       style:left="{x}px"
       style:top="{y}px"
       style:--angle="{i / replicas.length}turn"

@@ -13,7 +13,7 @@
   const rows = $derived(frames[0]?.step.replicas.map((_, i) => termSpansOf(frames, i + 1)) ?? []);
 </script>
 
-<div class="strip" class:crowded={isCrowded(rows.length)} style:--steps={frames.length}>
+<div class={['strip', { crowded: isCrowded(rows.length) }]} style:--steps={frames.length}>
   {#each rows as spans, i (i)}
     <div class="terms">
       {#each spans as { term, leads, length }, k (k)}

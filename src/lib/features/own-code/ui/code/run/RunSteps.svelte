@@ -24,12 +24,11 @@
 
 <ol aria-label="Steps of the run" bind:clientHeight={height} {@attach follow}>
   {#each frames as frame (frame.number)}
-    {@const { number, failure } = frame}
-    {@const { cause, effect } = describeRunStep(frame)}
+    {const { number, failure } = $derived(frame)}
+    {const { cause, effect } = $derived(describeRunStep(frame))}
     <li>
       <button
-        class="quiet"
-        class:fails={failure}
+        class={['quiet', { fails: failure }]}
         type="button"
         aria-current={number === current ? 'step' : undefined}
         tabindex={number === current ? 0 : -1}

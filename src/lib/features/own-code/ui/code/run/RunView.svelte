@@ -84,12 +84,12 @@
 {/snippet}
 
 {#if frame}
-  {@const { cause, effect } = describeRunStep(frame)}
+  {const { cause, effect } = $derived(describeRunStep(frame))}
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions (it hears the keys of the buttons inside) -->
   <section aria-label="The run" tabindex="-1" {onkeydown}>
     <div class="run surface">
       {#if trace.decision}
-        {@const { step, line } = trace.decision}
+        {const { step, line } = $derived(trace.decision)}
         <div class="deciding">
           <DecidingState
             decision={trace.decision}

@@ -52,7 +52,7 @@
     <dt>Waited</dt>
     <dd><Text value={formatLatency(cause.waitedMs)} /></dd>
   {:else if cause.type === 'message'}
-    {@const { from, message, sentIn } = cause.arrived}
+    {const { from, message, sentIn } = $derived(cause.arrived)}
     <dt>Got</dt>
     <dd>
       <strong translate="no">{message.type}</strong>

@@ -49,7 +49,7 @@
 </section>
 
 {#if isSharing}
-  {@const forStudents = agendaLink(withoutPrivateNotes(agenda))}
+  {const forStudents = $derived(agendaLink(withoutPrivateNotes(agenda)))}
   <Sheet title="Links and homework" onClose={() => (isSharing = false)}>
     <p>
       A link contains the whole agenda, and no server keeps it. After a change, copy a new link.

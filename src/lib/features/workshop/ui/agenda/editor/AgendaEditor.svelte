@@ -109,9 +109,10 @@
       />
     </p>
     <div
-      class="said row spread"
-      class:surface={draft.removed.length > 0}
-      class:floating={draft.removed.length > 0}
+      class={[
+        'said row spread',
+        { surface: draft.removed.length > 0, floating: draft.removed.length > 0 },
+      ]}
     >
       <p class="small ellipsis" role="status"><Text value={adding ? '' : draft.statusText} /></p>
       {#if draft.removed.length > 0}

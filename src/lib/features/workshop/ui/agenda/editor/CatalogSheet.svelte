@@ -45,7 +45,7 @@
       <h3><Text value={title} /></h3>
       <ul>
         {#each entries as { item, info } (item)}
-          {@const times = timesOf(item)}
+          {const times = $derived(timesOf(item))}
           <li class="with-button">
             <div>
               <strong><Text value={itemTitleOf(item)} /></strong>

@@ -30,7 +30,7 @@
   >
     <option value="">Free play</option>
     {#each experimentNames as name (name)}
-      {@const label = `Experiment: ${experimentTexts[name].title}`}
+      {const label = $derived(`Experiment: ${experimentTexts[name].title}`)}
       {#key label}<option value={name}>{label}</option>{/key}
     {/each}
   </select>

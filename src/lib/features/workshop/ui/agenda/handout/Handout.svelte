@@ -58,8 +58,8 @@
     />
   </p>
   {#each agenda.items as item, index (index)}
-    {@const info = agendaItemInfo(item)}
-    {@const lesson = lessonOfItem(item)}
+    {const info = $derived(agendaItemInfo(item))}
+    {const lesson = $derived(lessonOfItem(item))}
     <section>
       <p class="small soft">
         <Text
@@ -75,7 +75,7 @@
         {#if item.type !== 'question'}<p class="question"><Text value={text} /></p>{/if}
         <ul>
           {#each answers as answer, place (place)}
-            <li class:right={place === right}>
+            <li class={{ right: place === right }}>
               <LetteredAnswer letter={answerLetterAt(place)} text={answer}>
                 {#if place === right}<span>(right)</span>{/if}
               </LetteredAnswer>

@@ -39,7 +39,7 @@
 {:else if !homework.progress.isOpen}
   <HomeworkOverview {homework} onHandout={() => (isHandout = true)} />
 {:else}
-  {@const item = homework.agenda.items[homework.progress.index]}
+  {const item = $derived(homework.agenda.items[homework.progress.index])}
   <DocumentTitle title="Homework" />
   {#if item}
     {#await import('./HomeworkItem.svelte')}

@@ -55,7 +55,7 @@
     </div>
     <ol aria-label="Items">
       {#each agenda.items as item, index (index)}
-        {@const info = agendaItemInfo(item)}
+        {const info = $derived(agendaItemInfo(item))}
         <li>
           <p class="small soft">
             <Text

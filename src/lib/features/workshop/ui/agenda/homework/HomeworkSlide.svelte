@@ -37,7 +37,7 @@
     <button class="back" type="button" disabled={index === 0 && step === 0} onclick={onBack}>
       Back
     </button>
-    <button class:primary={next !== 'Skip'} type="button" data-advances onclick={onNext}>
+    <button class={{ primary: next !== 'Skip' }} type="button" data-advances onclick={onNext}>
       <Text value={next} />
     </button>
   {/snippet}

@@ -54,7 +54,7 @@
 >
   <div class="text stack">
     {#if item.type === 'sentence'}
-      {@const { heading, lines } = splitSentence(item.text)}
+      {const { heading, lines } = $derived(splitSentence(item.text))}
       <h2 dir="auto"><Text value={heading} /></h2>
       {#each lines as line, i (i)}<p dir="auto"><Text value={line} /></p>{/each}
     {:else}<h2 dir="auto"><Text value={item.text} /></h2>{/if}
@@ -66,7 +66,7 @@
           {#each item.answers as text, i (i)}
             <button
               type="button"
-              class:chosen={given?.answer === i}
+              class={{ chosen: given?.answer === i }}
               aria-disabled={!isOpen}
               onclick={() => answer(item, i)}
             >

@@ -39,11 +39,11 @@
 </div>
 <ol aria-label="Items">
   {#each agenda.items as item, index (index)}
-    {@const details = [
+    {const details = $derived([
       lessonOfItem(item)?.subject,
       `${itemMinutesOf(item)} min`,
       index === running && 'runs now',
-    ]}
+    ])}
     <li class="listed" aria-current={index === running ? 'step' : undefined}>
       <div>
         <bdi><Text value="{index + 1}. {publicItemTitleOf(item)}" /></bdi>

@@ -77,7 +77,7 @@
 {#if isStarting}
   <p role="status">Starting…</p>
 {:else if dealing}
-  {@const choice = { lesson: dealing.id }}
+  {const choice = $derived({ lesson: dealing.id })}
   <h3>Who gets the secret card?</h3>
   <button class="primary" type="button" onclick={() => start(choice)}>Draw at random</button>
   <p class="soft">Choose a person only if nobody else can see this screen.</p>
@@ -108,7 +108,7 @@
     {/if}
   </div>
   {#if shown}
-    {@const { agenda } = shown}
+    {const { agenda } = $derived(shown)}
     <AgendaStartList
       opened={shown}
       running={isStarted(shown) ? (lessons.view?.place?.index ?? -1) : -1}
@@ -119,7 +119,7 @@
     <h3>Agendas</h3>
     <ul class="stack" aria-label="Agendas">
       {#each offered as opened, i (i)}
-        {@const { agenda } = opened}
+        {const { agenda } = $derived(opened)}
         <li class="with-button">
           <button class="agenda" type="button" onclick={() => choose(opened)}>
             <Icon name="play" size={16} />

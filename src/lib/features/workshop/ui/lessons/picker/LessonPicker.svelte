@@ -33,8 +33,7 @@
   </button>
 {/if}
 <button
-  class:quiet
-  class:primary={!quiet && !ready}
+  class={{ quiet, primary: !quiet && !ready }}
   type="button"
   aria-haspopup="dialog"
   onclick={() => open()}
@@ -43,7 +42,7 @@
 </button>
 
 {#if sheet}
-  {@const { first } = sheet}
+  {const { first } = $derived(sheet)}
   <Sheet title="Lessons" onClose={close} wide>
     {#if lessons}
       {#await import('./LessonChoices.svelte')}

@@ -12,9 +12,9 @@
 </script>
 
 {#if loader.hasFailed}
-  <p class:entering={isPage} role="alert">
+  <p class={{ entering: isPage }} role="alert">
     <Text value="The lessons did not load. Check your network. This page keeps trying." />
   </p>
 {:else}
-  <p class:entering={isPage} role="status"><Text value="Loading the lessons…" /></p>
+  <p class={{ entering: isPage }} role="status"><Text value="Loading the lessons…" /></p>
 {/if}

@@ -21,10 +21,10 @@
   const next = $derived(choose ? 'Choose a lesson' : status.next);
 </script>
 
-<div class="steps" class:large={isLarge} role="group" aria-label="Lead the lesson">
+<div class={['steps', { large: isLarge }]} role="group" aria-label="Lead the lesson">
   <div class="others">
     {#if status.replaying}
-      {@const { seconds, left } = status.replaying}
+      {const { seconds, left } = $derived(status.replaying)}
       <label class="row number">
         <Text value={left > 0 ? `Ready in about ${left} s` : 'Almost ready'} />
         <progress max={seconds + 1} value={seconds - left}></progress>

@@ -25,9 +25,9 @@
 {#if item?.type === 'scenario' && item.route && scenario}
   {@render scenario(item.route)}
 {:else}
-  <div class="stack" class:large={isWall} {@attach isWall && fitToHeight}>
+  <div class={['stack', { large: isWall }]} {@attach isWall && fitToHeight}>
     {#if item?.route}
-      {@const href = `#/${item.route}`}
+      {const href = $derived(`#/${item.route}`)}
       {#if item.type === 'scenario'}
         <h2>Look at the lecturer’s screen</h2>
         <p>It shows a simulated cluster. No device in this room is a part of it.</p>
@@ -43,11 +43,11 @@
       <h2><Text value={beforeGroupsHeading} /></h2>
       <p class="line">The phones of each small group become one cluster.</p>
     {:else if item?.type === 'sentence'}
-      {@const { heading, lines } = splitSentence(text)}
-      <h2 dir="auto" class:long={heading.length > 160}><Text value={heading} /></h2>
+      {const { heading, lines } = $derived(splitSentence(text))}
+      <h2 dir="auto" class={{ long: heading.length > 160 }}><Text value={heading} /></h2>
       {#each lines as line, i (i)}<p class="line" dir="auto"><Text value={line} /></p>{/each}
     {:else}
-      <h2 dir="auto" class:long={text.length > 160} class:answered={poll}><Text value={text} /></h2>
+      <h2 dir="auto" class={{ long: text.length > 160, answered: poll }}><Text value={text} /></h2>
       {#if poll}
         <Predictions {poll} chosen={own?.chosen ?? null} isAlone={false} hasQuestion={false} />
         {#if topScores}<Scores {topScores} own={own?.score ?? null} {isWall} />{/if}

@@ -29,7 +29,7 @@
   {:else if item?.type === 'sentence'}
     <p class="unseen" dir="auto"><Text value={caption} /></p>
   {:else}
-    <p class="say" class:large={isWall && view.groupResults}><Explained text={caption} /></p>
+    <p class={['say', { large: isWall && view.groupResults }]}><Explained text={caption} /></p>
   {/if}
   {#if view.warning !== ''}<p class="tone-unknown">
       <strong><Text value={view.warning} /></strong>

@@ -24,7 +24,7 @@
   const own = $derived(isWall ? null : view.own);
 </script>
 
-<div class="results" class:large={isWall} {@attach isWall && fitToHeight}>
+<div class={['results', { large: isWall }]} {@attach isWall && fitToHeight}>
   {#if picture === 'counts'}
     <ExperimentCounts {counts} />
     {#if view.poll}<Predictions

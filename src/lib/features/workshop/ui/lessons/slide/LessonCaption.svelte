@@ -44,11 +44,15 @@
 </script>
 
 <div
-  class="caption"
-  class:asking={question}
-  class:pictured={question && view.scene}
-  class:ended={phase === 'verdict'}
-  class:large={isWall}
+  class={[
+    'caption',
+    {
+      asking: question,
+      pictured: question && view.scene,
+      ended: phase === 'verdict',
+      large: isWall,
+    },
+  ]}
   bind:this={box}
   tabindex="-1"
 >
@@ -80,12 +84,16 @@
       </p>{/if}
   </div>
   {#if question && !poll}
-    <div class="answers" class:many={question.answers.length > 3} role="group" aria-label="Answers">
+    <div
+      class={['answers', { many: question.answers.length > 3 }]}
+      role="group"
+      aria-label="Answers"
+    >
       {#each letteredAnswersOf(question) as { answer, letter, text }, i (i)}
         {#if own}
           <button
             type="button"
-            class:primary={own.chosen === answer}
+            class={{ primary: own.chosen === answer }}
             aria-pressed={own.chosen === answer}
             disabled={phase === 'voted'}
             onclick={() => actions.answer(answer)}

@@ -82,16 +82,14 @@
 {/snippet}
 
 <section
-  class="lesson-picture"
-  class:large
+  class={['lesson-picture', { large }]}
   aria-label={isHeld ? 'Picture of the result' : 'Live picture'}
 >
   <div class="heading row tight">
     <p class="soft" aria-live="polite"><Text value={shown ? heading : ''} /></p>
     {#if own}
       <button
-        class="compact"
-        class:primary={isOwnShown}
+        class={['compact', { primary: isOwnShown }]}
         type="button"
         aria-pressed={isOwnShown}
         onclick={() => (isOwnShown = !isOwnShown)}

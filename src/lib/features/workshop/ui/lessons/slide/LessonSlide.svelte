@@ -105,14 +105,9 @@
       tools={pictureTools}
     />
   {:else}
-    <div
-      class="text"
-      class:large={isWall}
-      class:pictured={view.scene}
-      {@attach isWall && fitToHeight}
-    >
+    <div class={['text', { large: isWall, pictured: view.scene }]} {@attach isWall && fitToHeight}>
       {#if secrets.length}
-        <div class="secret" class:open={isCardOpen}>
+        <div class={['secret', { open: isCardOpen }]}>
           <Disclosure
             title={room ? 'Your secret card. Hide your screen, then tap.' : 'What they say'}
             icon="lock"

@@ -38,7 +38,7 @@
 <div>
   <h1
     dir="auto"
-    class:tone-ok={feedback?.isRight}
+    class={{ 'tone-ok': feedback?.isRight }}
     title={isWall ? details : undefined}
     aria-live="polite"
   >
@@ -50,10 +50,10 @@
     <p class="soft"><Text value={details} /></p>
   {/if}
 </div>
-{#if hasSteps}<ol class:line={isWall} aria-label="Steps">
+{#if hasSteps}<ol class={{ line: isWall }} aria-label="Steps">
     {#each steps as name, i (i)}
       <li
-        class:reached={i <= step}
+        class={{ reached: i <= step }}
         aria-label={name}
         aria-current={i === step && !isDone ? 'step' : undefined}
       >

@@ -23,25 +23,20 @@
 </script>
 
 {#snippet bar(count: number, isFirst: boolean)}
-  <span class="bar number" class:first={isFirst}>
+  <span class={['bar number', { first: isFirst }]}>
     <i style:--share={count / most}></i><Text value={count} /><span class="unseen">
       <Text value={isFirst ? ' →' : ' ×'} />
     </span>
   </span>
 {/snippet}
 
-<div
-  class="poll"
-  class:two={hasTwoRounds}
-  class:many={poll.answers.length > 3}
-  class:alone={isAlone}
->
+<div class={['poll', { two: hasTwoRounds, many: poll.answers.length > 3, alone: isAlone }]}>
   {#if hasQuestion}<p class="soft" dir="auto"><Text value={poll.text} /></p>{/if}
   {#if hasTwoRounds}<p class="heads soft"><span>Before</span> <span>After</span></p>{/if}
   <ul aria-label="Predictions">
     {#each letteredAnswersOf(poll) as { answer, letter, text, count, before } (answer)}
       {#if poll.answers.length <= answersMax || count > 0 || before || answer === poll.right}
-        <li class:right={answer === poll.right}>
+        <li class={{ right: answer === poll.right }}>
           {#if !isAlone}
             {#if hasTwoRounds}{@render bar(before ?? 0, true)}{/if}
             {@render bar(count, false)}

@@ -8,7 +8,7 @@
   const { recap, isWall }: { recap: PublicLessonView['recap']; isWall: boolean } = $props();
 </script>
 
-<div class="recap" class:large={isWall} role="group" aria-label="Pictures of the verdict">
+<div class={['recap', { large: isWall }]} role="group" aria-label="Pictures of the verdict">
   {#each recap as { label, scene }, i (i)}
     <div>
       {#if label !== ''}<h2><Text value={label} /></h2>{/if}

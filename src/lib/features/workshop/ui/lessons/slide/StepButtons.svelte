@@ -28,7 +28,7 @@
   <button type="button" disabled={!onBack} onclick={onBack}>Back</button>
   <button
     type="button"
-    class:primary={isDue}
+    class={{ primary: isDue }}
     data-advances={!isLookingBack || undefined}
     onclick={onNext}
   >

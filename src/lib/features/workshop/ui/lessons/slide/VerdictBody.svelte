@@ -24,7 +24,7 @@
   const { recap, realCase, topScores } = $derived(view);
 </script>
 
-<div class="verdict" class:large={isWall}>
+<div class={['verdict', { large: isWall }]}>
   <Recap {recap} {isWall} />
   {#if !isWall}
     <div class="record">

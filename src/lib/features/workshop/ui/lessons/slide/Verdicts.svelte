@@ -21,11 +21,11 @@
   );
 </script>
 
-<div class="verdicts" class:large={isWall} {@attach isWall && fitToHeight}>
+<div class={['verdicts', { large: isWall }]} {@attach isWall && fitToHeight}>
   {#if findings.length > 0}
-    <ul aria-label="Our counts" class:ranked={findings.some(({ lesson }) => lesson)}>
+    <ul aria-label="Our counts" class={{ ranked: findings.some(({ lesson }) => lesson) }}>
       {#each findings as { count, total, text, lesson }, i (i)}
-        <li class:lesson>
+        <li class={{ lesson }}>
           {#if lesson}<h2><Text value={lesson} /></h2>{/if}
           <p>
             {#if total > 0}<b class="number"><Text value="{count} of {total}" /></b>{/if}

@@ -21,7 +21,7 @@
   after="More lessons"
   onAfter={() => window.open('#/learn', '_blank', 'noopener')}
 >
-  {#snippet corner()}<OpenInSynod
-      hash={lessonStepAddress(played.lesson, alone.linkedStep)}
-    />{/snippet}
+  {#snippet corner()}
+    <OpenInSynod hash={lessonStepAddress(played.lesson, alone.linkedStep)} />
+  {/snippet}
 </AloneSlide>

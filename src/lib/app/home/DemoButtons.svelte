@@ -29,9 +29,11 @@
   </div>
   <p class="small soft">
     <Text
-      value={hiddenTabsSleep.current
-        ? 'Hidden tabs sleep here, so the other replicas are bots in this tab.'
-        : 'If the browser blocks a tab, a bot takes that seat.'}
+      value={
+        hiddenTabsSleep.current
+          ? 'Hidden tabs sleep here, so the other replicas are bots in this tab.'
+          : 'If the browser blocks a tab, a bot takes that seat.'
+      }
     />
   </p>
 </section>

@@ -30,7 +30,9 @@
   </svg>
   <ul class="soft">
     {#each facts as [fact, detail] (fact)}
-      <li><strong><Text value={fact} /></strong> <Text value={detail} /></li>
+      <li>
+        <strong><Text value={fact} /></strong> <Text value={detail} />
+      </li>
     {/each}
   </ul>
 </div>

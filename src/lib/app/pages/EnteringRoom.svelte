@@ -9,10 +9,11 @@
 
 <DocumentTitle title="Entering the room" />
 <p class="entering" role="status">
-  {#if problem === ''}<span>Entering the room…</span>{:else}<EntryProblem
-      text={problem}
-      {offersCheck}
-    />{/if}
+  {#if problem === ''}
+    <span>Entering the room…</span>
+  {:else}
+    <EntryProblem text={problem} {offersCheck} />
+  {/if}
 </p>
 
 <style>

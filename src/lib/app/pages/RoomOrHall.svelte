@@ -58,12 +58,14 @@
 </script>
 
 {#snippet groupWait()}
-  {#if groups}<GroupWait
+  {#if groups}
+    <GroupWait
       {groups}
       hasCode={memberCode !== null}
       onChoose={(number) => app.groupActions?.choose(number)}
       {onLeave}
-    />{/if}
+    />
+  {/if}
 {/snippet}
 
 {#if selected.type === 'groupWait'}{@render groupWait()}{/if}
@@ -82,9 +84,11 @@
   <DocumentTitle title="Entering the room" />
   <p class="entering" role="status">
     <Text
-      value={selected.to === 'hall'
-        ? 'Going back to the hall…'
-        : 'You leave the hall. This device connects to the others…'}
+      value={
+        selected.to === 'hall'
+          ? 'Going back to the hall…'
+          : 'You leave the hall. This device connects to the others…'
+      }
     />
   </p>
 {:else if selected.type !== 'outside' && screen && memberCode}

@@ -74,15 +74,16 @@
   {/if}
 {/snippet}
 
-{#snippet notes()}<RoomNotes
-    {header}
-    {actions}
-    hasHeadline={content.type === 'wall'}
-    {isWall}
-  />{/snippet}
+{#snippet notes()}
+  <RoomNotes {header} {actions} hasHeadline={content.type === 'wall'} {isWall} />
+{/snippet}
 
 {#snippet scenario(route: string)}
-  {#await import('#features/workshop/ui/lessons/scenario/RoomScenario.svelte') then { default: RoomScenario }}
+  {#await
+    import('#features/workshop/ui/lessons/scenario/RoomScenario.svelte') then {
+      default: RoomScenario,
+    }
+  }
     <RoomScenario {route} stop={lesson?.step ?? 0} large={isWall} />
   {:catch}
     <p role="alert">The scenario did not load.</p>
@@ -93,9 +94,11 @@
   <button class="quiet" type="button" onclick={() => (sheet = 'legend')}>
     {#if isInMenu}<Icon name="help" />{/if}<Text value="Help" />
   </button>
-  {#if offersControls}<button class="quiet" type="button" onclick={onControls}>
+  {#if offersControls}
+    <button class="quiet" type="button" onclick={onControls}>
       {#if isInMenu}<Icon name="sliders" />{/if}<Text value="Controls" />
-    </button>{/if}
+    </button>
+  {/if}
   {#if lesson?.record && view.forensics?.exports && header.seated}
     <button class="quiet" type="button" onclick={actions.saveTranscript}>
       Save what was signed
@@ -167,12 +170,16 @@
     {#if lessons}
       <p class="entering" role="status">
         <Text
-          value={content.type === 'unknownLesson'
-            ? 'This page does not know the lesson of this room. Reload it.'
-            : 'Joining the lesson…'}
+          value={
+            content.type === 'unknownLesson'
+              ? 'This page does not know the lesson of this room. Reload it.'
+              : 'Joining the lesson…'
+          }
         />
       </p>
-    {:else}<LessonsLoading {loader} isPage />{/if}
+    {:else}
+      <LessonsLoading {loader} isPage />
+    {/if}
   </main>
 {/if}
 

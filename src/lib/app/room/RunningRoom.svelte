@@ -85,10 +85,12 @@
     {/if}
   {/snippet}
   {#snippet banner()}
-    {#if screens.groups}<GroupBanner
+    {#if screens.groups}
+      <GroupBanner
         groups={screens.groups}
         onChoose={(number) => app.groupActions?.choose(number)}
-      />{/if}
+      />
+    {/if}
   {/snippet}
   {#snippet moreNotices()}
     {#if groupLeader}

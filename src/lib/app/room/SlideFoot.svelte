@@ -75,11 +75,14 @@
 {#if lessons?.controller}
   {const { controls } = $derived(lessons)}
   <!-- A lesson cannot advance without its presenter, so offer to take over. -->
-  {#if mayTakeOver && controls.isOwnerGone}{@render takeOver()}
-  {:else if status}<PresenterButtons
+  {#if mayTakeOver && controls.isOwnerGone}
+    {@render takeOver()}
+  {:else if status}
+    <PresenterButtons
       {controls}
       {status}
       isUnexpected={lessons.view?.isUnexpected ?? false}
       onChoose={() => picker?.open()}
-    />{/if}
+    />
+  {/if}
 {/if}

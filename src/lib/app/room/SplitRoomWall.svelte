@@ -40,10 +40,9 @@
 
 {#snippet commands(status: PresenterStatus, wanted: StepCommand)}
   {const available = $derived(status.available.filter((type) => type === wanted))}
-  {#if lessons}<StepCommandButtons
-      controls={lessons.controls}
-      status={{ ...status, available }}
-    />{/if}
+  {#if lessons}
+    <StepCommandButtons controls={lessons.controls} status={{ ...status, available }} />
+  {/if}
 {/snippet}
 
 {#snippet groupControls()}
@@ -72,8 +71,10 @@
   url={header.inviteUrl}
   orders={header.facilitator ? orders : undefined}
 >
-  {#snippet notes()}<RoomNotes {header} {actions} hasHeadline isWall />
-    {#if groups.board?.isGathering}<PrivateDemoNote />{/if}{/snippet}
+  {#snippet notes()}
+    <RoomNotes {header} {actions} hasHeadline isWall />
+    {#if groups.board?.isGathering}<PrivateDemoNote />{/if}
+  {/snippet}
   {#snippet foot()}
     <Menu label="Menu" icon="menu" opensUp>
       {#if agendaStatus}{@render commands(agendaStatus, 'skip')}{@render groupButtons()}{/if}

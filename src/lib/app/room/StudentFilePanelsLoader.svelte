@@ -11,7 +11,11 @@
 </script>
 
 <div>
-  {#await import('#features/own-code/ui/own-file/RoomFilesPanels.svelte') then { default: RoomFilesPanels }}
+  {#await
+    import('#features/own-code/ui/own-file/RoomFilesPanels.svelte') then {
+      default: RoomFilesPanels,
+    }
+  }
     {#key screen}<RoomFilesPanels room={screen.session} files={screen.session.files} {view} />{/key}
   {:catch}
     <p role="alert">The panel for your file did not load. Check your network, and reload.</p>

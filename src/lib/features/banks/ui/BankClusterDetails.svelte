@@ -33,8 +33,11 @@
       {#each replicas as { isLeader, committed }, i (i)}
         <li>
           <Text value="Replica {i + 1}" />{#if isLeader}, <strong>leader</strong>{/if}:
-          {#if committed === null}<span class="tone-fail">crashed</span>
-          {:else}<span class="soft number"><Text value="committed up to {committed}" /></span>{/if}
+          {#if committed === null}
+            <span class="tone-fail">crashed</span>
+          {:else}
+            <span class="soft number"><Text value="committed up to {committed}" /></span>
+          {/if}
         </li>
       {/each}
     </ul>
@@ -47,8 +50,12 @@
     <p class="soft small">The last writes in its log. The entries between them are mostly reads.</p>
     <ul class="log small" aria-label="Last writes">
       {#each lines as { index, text }, i (i)}
-        <li><span class="soft number"><Text value={index} /></span> <Text value={text} /></li>
-      {:else}<li>Nobody has written to these accounts yet.</li>{/each}
+        <li>
+          <span class="soft number"><Text value={index} /></span> <Text value={text} />
+        </li>
+      {:else}
+        <li>Nobody has written to these accounts yet.</li>
+      {/each}
     </ul>
   </div>
 </section>

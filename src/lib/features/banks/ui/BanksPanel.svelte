@@ -30,7 +30,8 @@
           <span class="coins">
             {#each { length: coinsOf(balance) }}<i></i>{/each}
           </span>
-          {#if isHeld}<span class="lock"><Icon name="lock" /><Text value="blocked" /></span>
+          {#if isHeld}
+            <span class="lock"><Icon name="lock" /><Text value="blocked" /></span>
           {:else if freedBy}
             <span class="lock">
               <Icon path={openLockIcon} /><Text
@@ -46,7 +47,9 @@
           {#if transfer}<Cell cell={form === 'lines' ? { ...transfer, note: '' } : transfer} />{/if}
         </div>
       {/each}
-      {#each records as cell, i (i)}<div class="across"><Cell {cell} /></div>{/each}
+      {#each records as cell, i (i)}
+        <div class="across"><Cell {cell} /></div>
+      {/each}
     </div>
   {/each}
   {#if count}
@@ -54,13 +57,15 @@
       <div class="reads">
         {#each accounts as { read, balance }, i (i)}
           <Cell
-            cell={read === null
-              ? { text: '?', state: 'missing' }
-              : {
-                  text: `read ${read}`,
-                  state: 'plain',
-                  isMarked: count.sum.state === 'fault' && read !== balance,
-                }}
+            cell={
+              read === null
+                ? { text: '?', state: 'missing' }
+                : {
+                    text: `read ${read}`,
+                    state: 'plain',
+                    isMarked: count.sum.state === 'fault' && read !== balance,
+                  }
+            }
           />
         {/each}
       </div>

@@ -86,7 +86,9 @@
   >
     <Icon name={sleepState === 'off' ? 'pause' : 'play'} /><Text value={sleepLabels[sleepState]} />
   </button>
-  {#if lackOfRoom}<p class="tone-fail small" role="alert"><Text value={lackOfRoom} /></p>{/if}
+  {#if lackOfRoom}
+    <p class="tone-fail small" role="alert"><Text value={lackOfRoom} /></p>
+  {/if}
   <Disclosure
     look="boxed"
     title="More"

@@ -17,7 +17,9 @@
   <p class="line {fate}" style:--colour={personColour(colour)}>
     <bdi class="ellipsis" translate="no">{name}</bdi>
     <span><Text value="line {number}" /></span>
-    {#if token > 0}<span class="ticket ellipsis"><Text value="ticket {token}" /></span>{/if}
+    {#if token > 0}
+      <span class="ticket ellipsis"><Text value="ticket {token}" /></span>
+    {/if}
   </p>
 {/snippet}
 
@@ -32,7 +34,9 @@
     <div class={['sheet', state]}>
       <p class="head">
         <span><Text value={isContinued ? '…' : `Page ${page}`} /></span>
-        {#if state === 'clean' || state === 'mixed'}<strong><Text value={state} /></strong>{/if}
+        {#if state === 'clean' || state === 'mixed'}
+          <strong><Text value={state} /></strong>
+        {/if}
       </p>
       {#each lines as line, k (k)}{@render printedLine(line)}{/each}
       {#if state === 'unfinished'}<p class="soft">unfinished</p>{/if}

@@ -16,7 +16,5 @@
 </script>
 
 {#if !controller.config}
-  <button type="button" onclick={start}>
-    <Icon path={printerIcon} />Printer
-  </button>
+  <button type="button" onclick={start}><Icon path={printerIcon} />Printer</button>
 {/if}

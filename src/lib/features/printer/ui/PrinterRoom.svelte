@@ -79,7 +79,9 @@
   {:else}
     <div class="both">
       <div class="desk">
-        {#if problem}<p class="tone-fail" aria-hidden="true"><Text value={problem} /></p>{/if}
+        {#if problem}
+          <p class="tone-fail" aria-hidden="true"><Text value={problem} /></p>
+        {/if}
         {#if printClient}<PrintClientPanel {printClient} {people} {rate} {actions} />{/if}
       </div>
       <PrinterStatusView {board} {people} />
@@ -101,9 +103,11 @@
     <div class="wrap">
       <button type="button" onclick={() => openPrinter(controller, switches.guard)}>
         <Text
-          value={controller.config?.tab === room.id
-            ? 'Start again with new paper'
-            : 'Move the printer to this tab'}
+          value={
+            controller.config?.tab === room.id
+              ? 'Start again with new paper'
+              : 'Move the printer to this tab'
+          }
         />
       </button>
       <button type="button" onclick={() => controller.set(() => null)}>Put the printer away</button>

@@ -25,7 +25,9 @@
 </script>
 
 <div class={['printer', { wall: isWall }]} {@attach isWall && fitToHeight}>
-  {#if ignored}<p class="tone-fail" role="alert"><Text value={ignored} /></p>{/if}
+  {#if ignored}
+    <p class="tone-fail" role="alert"><Text value={ignored} /></p>
+  {/if}
   <PrintedPages panel={paper} />
   <p class="waiting number"><Text value={waiting} /></p>
   <div class="below">

@@ -31,7 +31,8 @@
         onChoose={(person) => model.show(person)}
       />
     </div>
-    {#if printClient}<PrintClientPanel {printClient} {people} {rate} actions={model}>
+    {#if printClient}
+      <PrintClientPanel {printClient} {people} {rate} actions={model}>
         <div class="wrap">
           <button class="compact" type="button" onclick={() => model.togglePause()}>
             <Icon name={printClient?.isPaused ? 'play' : 'pause'} /><Text
@@ -44,7 +45,8 @@
             />
           </button>
         </div>
-      </PrintClientPanel>{/if}
+      </PrintClientPanel>
+    {/if}
   </div>
   <div class="wall stack">
     <PrinterStatusView {board} {people} />

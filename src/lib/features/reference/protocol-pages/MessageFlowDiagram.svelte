@@ -61,7 +61,8 @@
             <span translate="no">
               <strong>
                 {#each messageNameParts(name) as word, k (k)}<wbr />{word}{/each}
-              </strong> <span class="soft">×{count}</span>
+              </strong>
+              <span class="soft">×{count}</span>
             </span>
           {/each}
           <span class="unseen"><Text value={describeFlowStep(step, flow)} /></span>

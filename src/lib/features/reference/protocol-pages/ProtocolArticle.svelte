@@ -67,7 +67,9 @@
     {/each}
   </ul>
 {/if}
-{#if usesRemark}<p class="remark soft"><Text value={usesRemark} /></p>{/if}
+{#if usesRemark}
+  <p class="remark soft"><Text value={usesRemark} /></p>
+{/if}
 
 <style>
   .paper {

@@ -30,7 +30,9 @@
   <h1><Text value={notice.title} /></h1>
   <p class="text"><Text value={notice.text} /></p>
   {#if isWaiting}
-    <p class="text" role="status"><strong><Text value={detail} /></strong></p>
+    <p class="text" role="status">
+      <strong><Text value={detail} /></strong>
+    </p>
   {:else if detail !== ''}
     <p class="detail soft small"><Text value={detail} /></p>
   {/if}
@@ -60,7 +62,9 @@
         >
           <Text value={choice.label} />
         </button>
-        {#if choice.note !== ''}<p class="small soft"><Text value={choice.note} /></p>{/if}
+        {#if choice.note !== ''}
+          <p class="small soft"><Text value={choice.note} /></p>
+        {/if}
       </li>
     {/each}
   </ul>

@@ -3,4 +3,6 @@
   const { title }: { readonly title: string } = $props();
 </script>
 
-<svelte:head><title>{title} · Synod</title></svelte:head>
+<svelte:head>
+  <title>{title} · Synod</title>
+</svelte:head>

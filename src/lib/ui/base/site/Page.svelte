@@ -43,7 +43,9 @@
       {:else}
         <div class="heading stack">
           <h1><Text value={title} /></h1>
-          {#if lead}<p class="soft"><Text value={lead} /></p>{/if}
+          {#if lead}
+            <p class="soft"><Text value={lead} /></p>
+          {/if}
         </div>
       {/if}
       {@render children?.()}

@@ -24,7 +24,6 @@
   });
 </script>
 
-{#if upgradeMonitor.note}<UpgradeNote
-    kind={upgradeMonitor.note}
-    onClose={() => upgradeMonitor.dismiss()}
-  />{/if}
+{#if upgradeMonitor.note}
+  <UpgradeNote kind={upgradeMonitor.note} onClose={() => upgradeMonitor.dismiss()} />
+{/if}

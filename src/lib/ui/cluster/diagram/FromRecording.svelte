@@ -28,9 +28,11 @@
   {:catch error}
     <p class="soft" role="status">
       <Text
-        value={error instanceof RecordingAccessError
-          ? 'Only a facilitator can read the recording of another replica. Choose a step of your own.'
-          : 'Unknown: its recording cannot be read.'}
+        value={
+          error instanceof RecordingAccessError
+            ? 'Only a facilitator can read the recording of another replica. Choose a step of your own.'
+            : 'Unknown: its recording cannot be read.'
+        }
       />
     </p>
   {/await}

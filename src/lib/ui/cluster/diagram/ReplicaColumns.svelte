@@ -102,9 +102,9 @@
       x2={x(point.seat)}
       y1={y(point.row)}
       y2={y(until)}
-      style:stroke={point.condition === 'running'
-        ? eraColour(point.era, room.screen.terms.firstEra)
-        : undefined}
+      style:stroke={
+        point.condition === 'running' ? eraColour(point.era, room.screen.terms.firstEra) : undefined
+      }
     />
     {#if isNewEra && point.era !== null}
       <text translate="no" x={x(point.seat) - 9} y={y(point.row) + 13}>

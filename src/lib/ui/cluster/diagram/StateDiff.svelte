@@ -26,10 +26,16 @@
   });
 </script>
 
-{#if input !== ''}<p class="small"><Text value={input} /></p>{/if}
+{#if input !== ''}
+  <p class="small"><Text value={input} /></p>
+{/if}
 <table class="small ruled" translate="no">
   <thead>
-    <tr><td></td><th scope="col">before</th><th scope="col">after</th></tr>
+    <tr>
+      <td></td>
+      <th scope="col">before</th>
+      <th scope="col">after</th>
+    </tr>
   </thead>
   <tbody>
     {#each fields as { label, was, is } (label)}

@@ -47,7 +47,9 @@
 </script>
 
 <aside class="stack loose" aria-label="The chosen step">
-  {#each sentences as { text }, i (i)}<h3><Text value={text} /></h3>{/each}
+  {#each sentences as { text }, i (i)}
+    <h3><Text value={text} /></h3>
+  {/each}
   {#if received}
     <section>
       <h4 class="small soft">Caused by</h4>

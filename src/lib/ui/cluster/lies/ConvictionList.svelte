@@ -32,14 +32,18 @@
       $derived(conviction)}
     <li>
       <p class="title"><Text value="{name}{mine ? ' (you)' : ''} signed {title}" /></p>
-      {#if !effect && story !== ''}<p><Text value={story} /></p>{/if}
+      {#if !effect && story !== ''}
+        <p><Text value={story} /></p>
+      {/if}
       <div class="statements">
         {#each conviction.versions as version, i (i)}
           {const subject = $derived(statements[i]?.subject)}
           {#if i > 0}<span class="differs" role="img" aria-label="contradicts">≠</span>{/if}
           <div class="card">
             {#if version.to.length > 0}
-              <p><Text value="to" /> <strong><Text value={namesOf(version.to)} /></strong></p>
+              <p>
+                <Text value="to" /> <strong><Text value={namesOf(version.to)} /></strong>
+              </p>
             {/if}
             <p class="soft">
               <Text
@@ -54,9 +58,11 @@
       <p class="soft">
         <Text value="An honest replica never signs {title}." />
         <Text
-          value={publicKey === ''
-            ? 'These signatures are simulated.'
-            : `Only ${name}’s key can make this signature.`}
+          value={
+            publicKey === ''
+              ? 'These signatures are simulated.'
+              : `Only ${name}’s key can make this signature.`
+          }
         />
       </p>
       {#if conviction.hasHelped}

@@ -47,9 +47,11 @@
 </p>
 <div class="digests">
   <Disclosure title="Digests">
-    {#each fork.ledgers as { holder, decided }, i (i)}<p class="mono">
+    {#each fork.ledgers as { holder, decided }, i (i)}
+      <p class="mono">
         <Text value="{holder}: {decided.text}" />
-      </p>{/each}
+      </p>
+    {/each}
   </Disclosure>
 </div>
 <SeeMoment momentIn={(run) => firstTimeMatching(run, ({ isForked }) => isForked)} />

@@ -112,11 +112,11 @@
     {/if}
   </fieldset>
   {#if onWrite}
-    <button class="write quiet compact" type="button" onclick={onWrite}>
-      Write your own lie…
-    </button>
+    <button class="write quiet compact" type="button" onclick={onWrite}>Write your own lie…</button>
   {/if}
-  {#if note !== ''}<p class="small tone-unknown"><Text value={note} /></p>{/if}
+  {#if note !== ''}
+    <p class="small tone-unknown"><Text value={note} /></p>
+  {/if}
   <div class="start row">
     {#if liar.refusedBecause === null}
       <button class="primary" type="button" aria-describedby="{group}-forecast" onclick={start}>

@@ -20,7 +20,9 @@
     <p class="value"><Text {value} /></p>
   {/if}
 {:else if value !== null}
-  <p><strong><Text {value} /></strong></p>
+  <p>
+    <strong><Text {value} /></strong>
+  </p>
 {/if}
 
 <style>

@@ -48,7 +48,9 @@
         {#if cost.decision}{@render bar(cost.decision.title, cost.decision.count, 'decision')}{/if}
       </dl>
       <ul class="number small" aria-label="The change by kind of message" translate="no">
-        {#each cost.kinds as { title, count } (title)}<li><b>{count}</b> {title}</li>{/each}
+        {#each cost.kinds as { title, count } (title)}
+          <li><b>{count}</b> {title}</li>
+        {/each}
       </ul>
       {#if cost.doubtedSeats > 0}
         <p class="small soft">

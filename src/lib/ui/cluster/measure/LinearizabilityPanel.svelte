@@ -59,14 +59,28 @@
       {const { icon, word } = $derived(looks[linearizability.verdict])}
       <div class="verdict {linearizability.verdict}">
         <Icon name={icon} />
-        <p><strong><Text value="{word}." /></strong> <Text value={linearizability.title} /></p>
+        <p>
+          <strong><Text value="{word}." /></strong> <Text value={linearizability.title} />
+        </p>
       </div>
     {/if}
   </div>
   {#if linearizability.state === 'done'}
     {#if linearizability.witness.length > 0}
       <ol class="number" aria-label="Operations that no order explains">
-        {#each linearizability.witness as { id: place, who, moment, from, to, command, answer, count, isUnexplained } (place)}
+        {#each
+          linearizability.witness as {
+            id: place,
+            who,
+            moment,
+            from,
+            to,
+            command,
+            answer,
+            count,
+            isUnexplained,
+          } (place)
+        }
           <li class={{ unexplained: isUnexplained }}>
             <button
               class="quiet small when"
@@ -83,16 +97,20 @@
             <span class="what">
               <code translate="no">{command}</code> <span class="soft">→</span>
               <Text value={answer} />
-              {#if count !== ''}<span class="small soft"><Text value="({count})" /></span>{/if}
+              {#if count !== ''}
+                <span class="small soft"><Text value="({count})" /></span>
+              {/if}
             </span>
             {#if isUnexplained}<span class="small tone-fail mark">cannot be explained</span>{/if}
           </li>
         {/each}
       </ol>
     {/if}
-    {#each linearizability.notes as note (note)}<p class="small soft number">
+    {#each linearizability.notes as note (note)}
+      <p class="small soft number">
         <Text value={note} />
-      </p>{/each}
+      </p>
+    {/each}
   {/if}
 </section>
 

@@ -43,9 +43,11 @@
         <tr>
           <th scope="row">{title}</th>
           <td>{each(sent)}</td>
-          {#each counts.theory as { title: formula, perKind } (formula)}<td class="soft">
+          {#each counts.theory as { title: formula, perKind } (formula)}
+            <td class="soft">
               {perKind[i] === 0 ? '–' : perKind[i]}
-            </td>{/each}
+            </td>
+          {/each}
         </tr>
       {/each}
     </tbody>
@@ -53,10 +55,12 @@
       <tr>
         <th scope="row">total</th>
         <td>{each(counts.all)}</td>
-        {#each counts.theory as { title, text, all } (title)}<td>
+        {#each counts.theory as { title, text, all } (title)}
+          <td>
             <span class="soft formula">{text} =</span>
             {all}
-          </td>{/each}
+          </td>
+        {/each}
       </tr>
     </tfoot>
   </table>
@@ -68,14 +72,16 @@
       {#each counts.elsewhere as { title, text, all } (title)}
         <div>
           <dt><Text value={title} /></dt>
-          <dd><span class="soft formula"><Text value="{text} =" /></span> <Text value={all} /></dd>
+          <dd>
+            <span class="soft formula"><Text value="{text} =" /></span> <Text value={all} />
+          </dd>
         </div>
       {/each}
     </dl>
   {/if}
-  {#if counts.apart.length > 0}<h4 class="small soft">
-      Not in the table, since the epoch began
-    </h4>{/if}
+  {#if counts.apart.length > 0}
+    <h4 class="small soft">Not in the table, since the epoch began</h4>
+  {/if}
   <dl class="number">
     {#each counts.apart as { title, count: sent } (title)}
       <div>

@@ -33,9 +33,9 @@
     <dt>Disk</dt>
     <dd>
       <Text
-        value={vitals.storage === 'persisted'
-          ? 'kept'
-          : 'the browser may clear it when space runs short'}
+        value={
+          vitals.storage === 'persisted' ? 'kept' : 'the browser may clear it when space runs short'
+        }
       />
     </dd>
     <dt>Connections made</dt>

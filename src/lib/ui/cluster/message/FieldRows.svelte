@@ -85,7 +85,9 @@
   {/each}
 {/snippet}
 
-<ul class="small" aria-label="Fields">{@render rows(fields)}</ul>
+<ul class="small" aria-label="Fields">
+  {@render rows(fields)}
+</ul>
 
 <style>
   ul {

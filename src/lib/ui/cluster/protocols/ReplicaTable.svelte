@@ -33,28 +33,39 @@
   style:min-width={widthMinPx && `${widthMinPx}px`}
   {...rest}
 >
-  <colgroup><col style:width={widthsPx?.first && `${widthsPx.first}px`} /></colgroup>
+  <colgroup>
+    <col style:width={widthsPx?.first && `${widthsPx.first}px`} />
+  </colgroup>
   <thead>
     <tr class="soft">
-      {#if corner}<th scope="col" aria-label={cornerLabel}><Text value={corner} /></th>{:else}<td
-        ></td>{/if}
+      {#if corner}
+        <th scope="col" aria-label={cornerLabel}><Text value={corner} /></th>
+      {:else}
+        <td></td>
+      {/if}
       {#each columns as column, i (i)}
         {#if typeof column === 'string'}
           <th scope="col"><Text value={column} /></th>
         {:else}
           {const { name, liar, stale, above, below, isChosen } = $derived(column)}
           <th scope="col" class={{ 'wash-ok': isChosen }}>
-            {#if above}<small><Text value={above} /></small>{/if}
-            <b class={{ fresh: !stale }} translate="no">{name}</b>{#if liar}<b class="tone-fail">
-                , lies
-              </b>{/if}
-            {#if below}<small><Text value={below} /></small>{/if}
+            {#if above}
+              <small><Text value={above} /></small>
+            {/if}
+            <b class={{ fresh: !stale }} translate="no">{name}</b>{#if liar}
+              <b class="tone-fail">, lies</b>
+            {/if}
+            {#if below}
+              <small><Text value={below} /></small>
+            {/if}
           </th>
         {/if}
       {/each}
     </tr>
   </thead>
-  <tbody>{@render children?.()}</tbody>
+  <tbody>
+    {@render children?.()}
+  </tbody>
 </table>
 
 <style>

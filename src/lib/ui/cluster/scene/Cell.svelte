@@ -30,7 +30,9 @@
   <span class="line" translate={isValue ? 'no' : undefined}>
     {#if icon}<Icon name={icon} />{/if}<Text value={text} />
   </span>
-  {#if note}<small><Text value={note} /></small>{/if}
+  {#if note}
+    <small><Text value={note} /></small>
+  {/if}
 </span>
 
 <style>

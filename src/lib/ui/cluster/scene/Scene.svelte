@@ -49,7 +49,9 @@
 </script>
 
 <div class="scene" role="img" aria-label={describeScene(scene, featureUis).join(' ')}>
-  {#if headline}<p><Text value={headline} /></p>{/if}
+  {#if headline}
+    <p><Text value={headline} /></p>
+  {/if}
   <div class={['parts', { detailed: hasFlow }]}>
     {#if ring}
       <div class="column" style:--across={ring.width} style:--down={ring.height}>

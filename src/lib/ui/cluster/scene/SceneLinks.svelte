@@ -65,9 +65,11 @@
   <span class="tag" style:left="{x}%" style:top="{y}%"><Badge symbol="cut" tone="fail" /></span>
 {/each}
 {#each arrows as { cell, card }, i (i)}
-  {#if card}<span class="tag" style:left="{card.x}%" style:top="{card.y}%">
+  {#if card}
+    <span class="tag" style:left="{card.x}%" style:top="{card.y}%">
       <Cell {cell} />
-    </span>{/if}
+    </span>
+  {/if}
 {/each}
 
 <style>

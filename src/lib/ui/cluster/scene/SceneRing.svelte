@@ -48,9 +48,11 @@
     </div>
     {#if next}
       <div class="gap" style:left="{left + width}%" style:right="{100 - next.left}%">
-        {#if distance}<b><Text value="← {distance.label} →" /></b>{:else}<PartitionLine
-            isPlanned={areSidesPlanned}
-          />{/if}
+        {#if distance}
+          <b><Text value="← {distance.label} →" /></b>
+        {:else}
+          <PartitionLine isPlanned={areSidesPlanned} />
+        {/if}
       </div>
     {/if}
   {/each}
@@ -83,7 +85,9 @@
     {/each}
     {@render overlay?.(seats)}
   </div>
-  {#if eraLabel}<p><Text value="In the circle: its {eraLabel}" /></p>{/if}
+  {#if eraLabel}
+    <p><Text value="In the circle: its {eraLabel}" /></p>
+  {/if}
 </div>
 
 <style>

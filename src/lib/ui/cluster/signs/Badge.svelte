@@ -11,7 +11,8 @@
 </script>
 
 <svg class={tone} viewBox="-12 -12 24 24" aria-hidden="true">
-  <circle r="11" /><path d={symbolPaths[symbol]} />
+  <circle r="11" />
+  <path d={symbolPaths[symbol]} />
 </svg>
 
 <style>

@@ -79,9 +79,9 @@
     <span
       class="on"
       style:--x={crownAt && `${crownAt.x}px`}
-      style:--y={crownAt
-        ? `${crownAt.y}px`
-        : `calc(-1 * var(--halo) - ${aspect / 2} * var(--crown))`}
+      style:--y={
+        crownAt ? `${crownAt.y}px` : `calc(-1 * var(--halo) - ${aspect / 2} * var(--crown))`
+      }
     >
       <Crown />
     </span>
@@ -91,7 +91,9 @@
       <Badge symbol="unequal" tone={liar === 'convicted' ? 'fail' : 'suspected'} />
     </span>
   {/if}
-  {#if alarm}<span class="on lower left"><Badge symbol={alarm} tone="fail" /></span>{/if}
+  {#if alarm}
+    <span class="on lower left"><Badge symbol={alarm} tone="fail" /></span>
+  {/if}
   {#if badge}
     <span class="on lower right">
       <Badge symbol={badge} tone={badge === 'warning' ? 'unknown' : 'ink'} />

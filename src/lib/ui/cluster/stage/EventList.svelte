@@ -95,10 +95,11 @@
         <EventRow {line} {position} />
       {:else}
         <p class="soft">
-          <span></span><Text
-            value={isEventLogFull(events)
-              ? 'The list no longer reaches back so far.'
-              : 'No events yet.'}
+          <span></span
+          ><Text
+            value={
+              isEventLogFull(events) ? 'The list no longer reaches back so far.' : 'No events yet.'
+            }
           />
         </p>
       {/each}

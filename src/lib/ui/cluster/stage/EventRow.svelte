@@ -29,7 +29,9 @@
     <time class="number small"><Text value={formatClockTime(line.at)} /></time>
   </button>
   <span>
-    {#if word !== ''}<i class="small"><Text value={word} /></i>{/if}
+    {#if word !== ''}
+      <i class="small"><Text value={word} /></i>
+    {/if}
     <Explained text={line.text} />
     {#if line.rationale}<WhyButton about={line.text} why={line.rationale} />{/if}
   </span>

@@ -48,11 +48,15 @@
 
 <div class="stack loose" role="group" aria-label="About {seat.name}">
   <p class={{ 'tone-unknown': seat.stale || seat.slow !== null }}><Text value={heard} /></p>
-  {#if seat.bot !== ''}<p><Text value="Nobody took this seat. It is held by {seat.bot}." /></p>{/if}
-  {#if summary?.assumptionBroken}<p class="tone-fail">
+  {#if seat.bot !== ''}
+    <p><Text value="Nobody took this seat. It is held by {seat.bot}." /></p>
+  {/if}
+  {#if summary?.assumptionBroken}
+    <p class="tone-fail">
       <strong>Stopped voting.</strong>
       <Text value="Its replica says: “{summary.assumptionBroken}”" />
-    </p>{/if}
+    </p>
+  {/if}
 
   <dl class="facts number">
     <dt>Condition</dt>
@@ -73,7 +77,9 @@
       {#each facts as { label, value, era } (label)}
         <dt><Explained text={label} /></dt>
         <dd>
-          {#if era === undefined}<Explained text={value} />{:else}
+          {#if era === undefined}
+            <Explained text={value} />
+          {:else}
             <span class="term" style:background={eraColour(era, terms.firstEra)}>
               <Text {value} />
             </span>
@@ -87,10 +93,12 @@
     <section>
       <h3>What the others hold, as far as it knows</h3>
       <ul class="match number">
-        {#each match as other (other.id)}<li>
+        {#each match as other (other.id)}
+          <li>
             <span class="soft"><Text value={other.name} /></span>
             <Text value="to {terms.entry} {other.index}" />
-          </li>{/each}
+          </li>
+        {/each}
       </ul>
     </section>
   {/if}

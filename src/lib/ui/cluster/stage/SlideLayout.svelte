@@ -22,13 +22,15 @@
   <main>
     {@render notes?.()}
     <div class="picture">{@render children()}</div>
-    {#if caption}<section
+    {#if caption}
+      <section
         class={{ dark: isWall, first: isCaptionFirst && !isWall }}
         aria-label="Now"
         {@attach isWall && fitToHeight}
       >
         {@render caption()}
-      </section>{/if}
+      </section>
+    {/if}
   </main>
   <footer class="row wrap">{@render foot()}</footer>
 </div>

@@ -50,8 +50,9 @@
   {#if store.total + since.length === 0}
     <p class="soft small">
       <Text value="Nothing is stored yet." />
-      {#if !timeTravel().picture}<Text value="Write something:" />
-        <code translate="no">put colour = teal</code>{/if}
+      {#if !timeTravel().picture}
+        <Text value="Write something:" /> <code translate="no">put colour = teal</code>
+      {/if}
     </p>
   {:else}
     <table class={{ pairs: !now }}>
@@ -69,14 +70,20 @@
         {#each rows as entry (entry.row)}
           <tr>
             <th scope="row">{entry.key}</th>
-            {#key entry.value}<td style:--value={filteredValueColour(entry.value)} {@attach flash}>
+            {#key entry.value}
+              <td style:--value={filteredValueColour(entry.value)} {@attach flash}>
                 {entry.value}
-              </td>{/key}
+              </td>
+            {/key}
             {#if now}<td class="now">{valueNow(entry.key)}</td>{/if}
           </tr>
         {/each}
         {#each since as { key, value }, i (i)}
-          <tr><th scope="row">{key}</th><td>–</td><td class="now">{value}</td></tr>
+          <tr>
+            <th scope="row">{key}</th>
+            <td>–</td>
+            <td class="now">{value}</td>
+          </tr>
         {/each}
       </tbody>
     </table>

@@ -38,7 +38,9 @@
       {/if}
       {#each invitations as invitation (invitation.from)}
         <div class="choice wrap">
-          <p><bdi><Text value={invitation.name} /></bdi> has opened a new room, and runs it.</p>
+          <p>
+            <bdi><Text value={invitation.name} /></bdi> has opened a new room, and runs it.
+          </p>
           <button
             class="primary"
             type="button"

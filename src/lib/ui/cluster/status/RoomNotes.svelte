@@ -40,9 +40,11 @@
   });
 </script>
 
-{#if header.problem !== ''}<p class="note problem row wrap" role="alert">
+{#if header.problem !== ''}
+  <p class="note problem row wrap" role="alert">
     <Text value={header.problem} />
-  </p>{/if}
+  </p>
+{/if}
 <AddressChangeNote />
 {#if absence}
   <!-- This note counts seconds, so `aria-live` is off to keep screen readers from announcing each change. -->

@@ -22,7 +22,9 @@
 <span class={['note small', { bad }]} role="status" title={signaling.text}>
   {#if bad}<Icon name="warning" size={16} />{/if}
   <span><Text value={words[signaling.state] + (hasReason ? ':' : '')} /></span>
-  {#if hasReason}<span class="why"><Text value={signaling.text} /></span>{/if}
+  {#if hasReason}
+    <span class="why"><Text value={signaling.text} /></span>
+  {/if}
 </span>
 
 <style>

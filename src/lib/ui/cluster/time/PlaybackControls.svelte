@@ -40,7 +40,8 @@
       value={playbackRates.indexOf(timeTravel.rate)}
       aria-valuetext={speed}
       oninput={({ currentTarget }) =>
-        timeTravel.setRate(playbackRates[currentTarget.valueAsNumber] ?? 1)}
+        timeTravel.setRate(playbackRates[currentTarget.valueAsNumber] ?? 1)
+      }
       onpointerup={({ currentTarget }) => currentTarget.blur()}
     />
   </label>

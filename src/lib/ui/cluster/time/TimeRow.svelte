@@ -34,7 +34,9 @@
   {:else if !timeTravel.isOpen}
     <PlayButton {timeTravel} />
   {/if}
-  {#if !isSaved}<div class="way"><LookBackButton /></div>{/if}
+  {#if !isSaved}
+    <div class="way"><LookBackButton /></div>
+  {/if}
 </div>
 
 <style>

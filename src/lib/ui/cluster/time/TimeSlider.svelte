@@ -56,11 +56,9 @@
   aria-valuemin={0}
   aria-valuemax={Math.round((now - (run.moments[0]?.at ?? now)) / 1_000)}
   aria-valuenow={Math.round((now - at) / 1_000)}
-  aria-valuetext={!past
-    ? 'live'
-    : timeTravel.isOpen
-      ? `${formatAgo(now - at)}, ${dated(at)}`
-      : dated(at)}
+  aria-valuetext={
+    !past ? 'live' : timeTravel.isOpen ? `${formatAgo(now - at)}, ${dated(at)}` : dated(at)
+  }
   bind:clientWidth={width}
   onpointerdown={(event) => {
     event.currentTarget.setPointerCapture(event.pointerId);

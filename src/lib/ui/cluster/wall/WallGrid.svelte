@@ -33,8 +33,12 @@
         {#each lines as { head, cells }, i (i)}
           <tr data-spare={2 + (isBySeat ? lines.length - i : i)}>
             {#if head}
-              <th scope="row"><span class={{ ellipsis: isBySeat }}><Text value={head} /></span></th>
-            {:else}<td></td>{/if}
+              <th scope="row">
+                <span class={{ ellipsis: isBySeat }}><Text value={head} /></span>
+              </th>
+            {:else}
+              <td></td>
+            {/if}
             {#each cells as cell, at (at)}
               <td>
                 {#if cell}
@@ -58,7 +62,9 @@
       </tbody>
     </table>
   {/if}
-  {#if table.note}<p class="soft" data-spare="0"><Text value={table.note} /></p>{/if}
+  {#if table.note}
+    <p class="soft" data-spare="0"><Text value={table.note} /></p>
+  {/if}
 </div>
 
 <style>

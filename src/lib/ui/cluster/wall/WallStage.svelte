@@ -101,10 +101,11 @@
       </section>
     </div>
   </ErrorBoundary>
-  {#if isSimulated}<b>Simulated in this page</b>{:else}<WallTimeBar
-      {moments}
-      {isFacilitator}
-    />{/if}
+  {#if isSimulated}
+    <b>Simulated in this page</b>
+  {:else}
+    <WallTimeBar {moments} {isFacilitator} />
+  {/if}
 </div>
 
 <style>

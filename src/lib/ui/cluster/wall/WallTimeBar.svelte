@@ -65,7 +65,9 @@
     />
     {#each marks as { at, share, left, text } (at)}
       <i style:left="{100 * share}%"></i>
-      {#if text}<span class="soft" style:left="{100 * left}%"><Text value={text} /></span>{/if}
+      {#if text}
+        <span class="soft" style:left="{100 * left}%"><Text value={text} /></span>
+      {/if}
     {/each}
   </div>
   {#if isPast}
@@ -76,7 +78,9 @@
       </button>
     {/if}
     <button class="primary" type="button" onclick={() => timeTravel.live()}>Back to live</button>
-  {:else}<b>Live</b>{/if}
+  {:else}
+    <b>Live</b>
+  {/if}
 </section>
 
 <style>

@@ -29,7 +29,9 @@
   <i aria-hidden="true"></i>
   <span>
     <Text value="Keep writing" />
-    {#if blocker}<small class="soft"><Text value={reasons[blocker]} /></small>{/if}
+    {#if blocker}
+      <small class="soft"><Text value={reasons[blocker]} /></small>
+    {/if}
   </span>
 </button>
 

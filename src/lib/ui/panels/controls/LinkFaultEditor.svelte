@@ -78,7 +78,8 @@
         {value}
         aria-valuetext={formatValue(value, slider.unit)}
         oninput={({ currentTarget }) =>
-          setField(slider.field, currentTarget.valueAsNumber * scales[slider.unit])}
+          setField(slider.field, currentTarget.valueAsNumber * scales[slider.unit])
+        }
       />
     </div>
   {/each}

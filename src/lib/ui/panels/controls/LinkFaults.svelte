@@ -41,9 +41,9 @@
               class="cut"
               type="button"
               aria-pressed={fault.cut === 'both'}
-              aria-label={fault.cut === 'both'
-                ? `Heal the cut to ${peer.name}`
-                : `Cut off ${peer.name}`}
+              aria-label={
+                fault.cut === 'both' ? `Heal the cut to ${peer.name}` : `Cut off ${peer.name}`
+              }
               onclick={() => onChange({ peer: peer.id, cut: fault.cut === 'both' ? null : 'both' })}
             >
               <Icon name={fault.cut === 'both' ? 'heal' : 'cut'} /><Text

@@ -60,7 +60,8 @@
           disabled={isClosed}
           aria-disabled={!mayGive}
           onclick={() =>
-            mayGive && open && operate({ type: 'propose', instance: open.instance, value })}
+            mayGive && open && operate({ type: 'propose', instance: open.instance, value })
+          }
         >
           <Text value={instances.values[value]} />
         </button>

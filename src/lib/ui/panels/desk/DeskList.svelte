@@ -121,7 +121,9 @@
       <Text value="The desk was full, and lost {pluralize(desk.lost, 'message')}." />
     </p>
   {/if}
-  {#if emptyText}<p class="soft"><Text value={emptyText} /></p>{/if}
+  {#if emptyText}
+    <p class="soft"><Text value={emptyText} /></p>
+  {/if}
   {#if mayRetry || (view.mayStep && desk.timers.length > 0)}
     <h3 class="soft">Timers <span>press one, and it expires</span></h3>
     <div class="timers stack tight">

@@ -54,7 +54,9 @@
   >
     <span class="line">
       <b class={{ ellipsis: !isWaiting }}><Text value={title} /></b>
-      {#if row.count > 1}<span class="soft number"><Text value="×{row.count}" /></span>{/if}
+      {#if row.count > 1}
+        <span class="soft number"><Text value="×{row.count}" /></span>
+      {/if}
       <span class="peers soft ellipsis"><Text value={peers} /></span>
     </span>
     <span class="line">
@@ -62,7 +64,9 @@
       {#if word}
         <b class="chip word ellipsis" translate="no" style:background={colour}>{word}</b>
       {/if}
-      {#each marks as mark (mark)}<b class="chip wash-fail"><Text value={mark} /></b>{/each}
+      {#each marks as mark (mark)}
+        <b class="chip wash-fail"><Text value={mark} /></b>
+      {/each}
     </span>
   </button>
   {#if mayAct && (isWaiting || row.state === 'held')}

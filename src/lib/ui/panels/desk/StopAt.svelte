@@ -63,7 +63,11 @@
     </div>
     <table class="ruled">
       <thead>
-        <tr><th>Kind</th><th>Outgoing</th><th>Incoming</th></tr>
+        <tr>
+          <th>Kind</th>
+          <th>Outgoing</th>
+          <th>Incoming</th>
+        </tr>
       </thead>
       <tbody>
         {#each stopKindsOf(protocolNamed(room.screen.name), desk) as kind (kind)}

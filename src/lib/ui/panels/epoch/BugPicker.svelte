@@ -40,7 +40,9 @@
   <legend>Lab</legend>
   {#if choices === null}
     <button type="button" onclick={open}>Plant a bug in every replica…</button>
-    {#if problem}<p class="small" role="status"><Text value={problem} /></p>{/if}
+    {#if problem}
+      <p class="small" role="status"><Text value={problem} /></p>
+    {/if}
   {:else}
     <label class="small" for="{id}-bug">The mistake that every replica makes</label>
     <select

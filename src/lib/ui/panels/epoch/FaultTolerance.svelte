@@ -28,7 +28,9 @@
       {#each figures as { symbol, value, meaning } (symbol)}
         <div>
           <dt class="soft"><Explained text={symbol} /></dt>
-          <dd><b><Text {value} /></b> <span class="small soft"><Text value={meaning} /></span></dd>
+          <dd>
+            <b><Text {value} /></b> <span class="small soft"><Text value={meaning} /></span>
+          </dd>
         </div>
       {/each}
     </dl>

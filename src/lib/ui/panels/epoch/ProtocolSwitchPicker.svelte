@@ -35,11 +35,13 @@
     <legend><Text value="Options of {title}" /></legend>
     {#each shown as { name, title, benefit, costs, excludes = [] } (name)}
       <label class={{ chosen: chosen.includes(name) }}>
-        {#if !fixed}<input
+        {#if !fixed}
+          <input
             type="checkbox"
             checked={chosen.includes(name)}
             onchange={({ currentTarget }) => turn(name, currentTarget)}
-          />{/if}
+          />
+        {/if}
         <span>
           <strong><Text value="{title}." /></strong>
           <Text value={benefit} />

@@ -24,8 +24,10 @@
   </label>
   <p {id} class="small soft">
     <Text
-      value={hall.fixedBecause ??
-        'People without a seat vote, watch and raise a hand, and need no links to the others. A full room opens the hall by itself, until the crowd has left.'}
+      value={
+        hall.fixedBecause ??
+        'People without a seat vote, watch and raise a hand, and need no links to the others. A full room opens the hall by itself, until the crowd has left.'
+      }
     />
   </p>
 </div>

@@ -70,7 +70,7 @@
           <Text value={tab} />
           {#if tab === 'Lies' && convicted > 0}
             <b class="count number">
-              <Text value={convicted} /><span class="unseen"> convicted</span>
+              <Text value={convicted} /><span class="unseen">convicted</span>
             </b>
           {/if}
         </button>

@@ -16,7 +16,9 @@
 <section>
   <header class="wrap spread">
     <h3><Text value={title} /></h3>
-    {#if summary !== ''}<p class="small soft number"><Explained text={summary} /></p>{/if}
+    {#if summary !== ''}
+      <p class="small soft number"><Explained text={summary} /></p>
+    {/if}
   </header>
   {@render children()}
 </section>

@@ -26,7 +26,8 @@
       translate="no"
       value={seat.id}
       onchange={({ currentTarget }) =>
-        (inspector.seat = seats[currentTarget.selectedIndex]?.id ?? null)}
+        (inspector.seat = seats[currentTarget.selectedIndex]?.id ?? null)
+      }
     >
       {#each seats as { id, name } (id)}<option value={id}>{name}</option>{/each}
     </select>

@@ -112,7 +112,9 @@
           <TimeRow {picture} {...timeBar} />
         </StageCard>
       </div>
-      {#if desk}<div class="desk"><ErrorBoundary>{@render desk()}</ErrorBoundary></div>{/if}
+      {#if desk}
+        <div class="desk"><ErrorBoundary>{@render desk()}</ErrorBoundary></div>
+      {/if}
       {#if inspector.isOpen}
         <div class="details">
           <Inspector bind:this={panel} {inspector} {convicted} onClose={close}>
@@ -121,8 +123,12 @@
         </div>
       {/if}
     </ProtocolScope>
-    {#if dock}<div class="dock"><ErrorBoundary>{@render dock()}</ErrorBoundary></div>{/if}
-    {#if upright.current}<div class="foot"><LookBackButton />{@render opener()}</div>{/if}
+    {#if dock}
+      <div class="dock"><ErrorBoundary>{@render dock()}</ErrorBoundary></div>
+    {/if}
+    {#if upright.current}
+      <div class="foot"><LookBackButton />{@render opener()}</div>
+    {/if}
   </main>
 </div>
 

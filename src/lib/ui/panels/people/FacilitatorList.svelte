@@ -68,9 +68,11 @@
       <div class="with-button">
         <select aria-label="Person for a new deputy" bind:value={chosenId}>
           <option value="">Choose a person…</option>
-          {#each guests as guest (guest.id)}<option value={guest.id} translate="no">
+          {#each guests as guest (guest.id)}
+            <option value={guest.id} translate="no">
               {displayName(guest.name)}
-            </option>{/each}
+            </option>
+          {/each}
         </select>
         <ConfirmButton
           label="Make deputy"

@@ -66,15 +66,20 @@
       onclick={() => seat(served, hall.hands.slice(servedMax))}
     >
       <Text
-        value={served.length === 1
-          ? 'Give a seat to the raised hand'
-          : `Give seats to the first ${served.length} raised hands`}
+        value={
+          served.length === 1
+            ? 'Give a seat to the raised hand'
+            : `Give seats to the first ${served.length} raised hands`
+        }
       />
     </button>
   {/if}
   <p class={['small', { 'tone-fail': !isSeating }]} role="status">
-    {#if isSeating}<Text value="Their devices connect to the others…" />
-    {:else if problem}<Text value={problem} />{/if}
+    {#if isSeating}
+      <Text value="Their devices connect to the others…" />
+    {:else if problem}
+      <Text value={problem} />
+    {/if}
   </p>
   <input
     type="search"

@@ -25,9 +25,11 @@
 {#if sentence}
   <Sheet title="Second device" {onClose}>
     <div class="stack loose" role="status">
-      {#if pairing.step === 'comparing'}<p class="large mono" data-device-number>
+      {#if pairing.step === 'comparing'}
+        <p class="large mono" data-device-number>
           <Text value={pairing.number} />
-        </p>{/if}
+        </p>
+      {/if}
       <p><Text value={sentence} /></p>
     </div>
   </Sheet>

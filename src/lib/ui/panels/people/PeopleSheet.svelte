@@ -116,7 +116,9 @@
           <PersonRow {person} move={moveOf(person)} {actions} isMasked={isMasked && !isDrawn} />
         {/each}
       </ul>
-      {#if problem}<p class="small tone-fail" role="alert"><Text value={problem} /></p>{/if}
+      {#if problem}
+        <p class="small tone-fail" role="alert"><Text value={problem} /></p>
+      {/if}
       <button
         type="button"
         disabled={view.bots.fullBecause !== null}

@@ -100,7 +100,9 @@
         <button class="quiet" type="button" title="Gives the old name back" onclick={undo}>
           Undo
         </button>
-        {#if problem}<p class="small tone-fail" role="alert"><Text value={problem} /></p>{/if}
+        {#if problem}
+          <p class="small tone-fail" role="alert"><Text value={problem} /></p>
+        {/if}
       </form>
     {/if}
   {/if}

@@ -29,7 +29,8 @@
   <section class="stack" aria-labelledby="people-removed">
     <div class="row wrap spread">
       <h3 id="people-removed">
-        Removed <span class="soft number">
+        Removed
+        <span class="soft number">
           <Text value={pluralize(door.removedCount, 'guest')} />
         </span>
       </h3>
@@ -68,9 +69,11 @@
     {:else}
       <p class="small soft" role="status">
         <Text
-          value={query === ''
-            ? 'Find one, to let them back in with their score.'
-            : 'No removed guest has this number or name.'}
+          value={
+            query === ''
+              ? 'Find one, to let them back in with their score.'
+              : 'No removed guest has this number or name.'
+          }
         />
       </p>
     {/if}

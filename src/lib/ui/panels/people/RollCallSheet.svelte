@@ -34,9 +34,11 @@
       {#if count}
         <p class="number">
           <strong><Text value="{count.answered} answered, {count.missing} did not." /></strong>
-          {#if !isExpired}<span class="soft">
+          {#if !isExpired}
+            <span class="soft">
               <Text value="{count.secondsLeft} s left." />
-            </span>{/if}
+            </span>
+          {/if}
         </p>
       {:else}
         <p class="tone-unknown" role="status">
@@ -57,9 +59,9 @@
           onclick={actions.finishRollCall}
         >
           <Text
-            value={count
-              ? `Keep these ${count.answered}, remove all others`
-              : 'Waiting for the count'}
+            value={
+              count ? `Keep these ${count.answered}, remove all others` : 'Waiting for the count'
+            }
           />
         </button>
       </div>

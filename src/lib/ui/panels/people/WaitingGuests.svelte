@@ -62,9 +62,11 @@
     </li>
   {/each}
 </ul>
-{#if found.length > shownMax}<p class="small soft">
+{#if found.length > shownMax}
+  <p class="small soft">
     <Text value="And {found.length - shownMax} more." />
-  </p>{/if}
+  </p>
+{/if}
 
 <style>
   h4 {

@@ -55,19 +55,23 @@
   {families}
   seats={nodes}
 />
-{#if store}<div class="cards">
+{#if store}
+  <div class="cards">
     <label>
       <input
         type="checkbox"
         bind:checked={() => isCarried, (isOn) => draft.change({ isCarried: isOn })}
       />
       <Text
-        value={next.instances
-          ? `Keep the keys and values that ${store.holder} holds for a later cluster`
-          : `Write the keys and values that ${store.holder} holds into the new cluster`}
+        value={
+          next.instances
+            ? `Keep the keys and values that ${store.holder} holds for a later cluster`
+            : `Write the keys and values that ${store.holder} holds into the new cluster`
+        }
       />
     </label>
-  </div>{/if}
+  </div>
+{/if}
 <button class="primary" type="button" onclick={start}>
   <Text value="Start {next.title}" />
 </button>

@@ -9,7 +9,9 @@
 
 <div class={['both', { 'with-logs': seats }]}>
   <div class="ring">{@render children()}</div>
-  {#if seats}<div class="logs"><DecisionTable {seats} rowsMax={4} /></div>{/if}
+  {#if seats}
+    <div class="logs"><DecisionTable {seats} rowsMax={4} /></div>
+  {/if}
 </div>
 
 <style>

@@ -20,7 +20,7 @@
     {#if onContinue}
       <Text
         value="It probably needs more than {inputBudgets.simulation.pageMs /
-          1_000} seconds to simulate.
+        1_000} seconds to simulate.
         So far, {percent} % is done."
       />
     {:else}
@@ -29,9 +29,9 @@
   </p>
   <progress value={share} aria-label="Simulating"></progress>
   <div class="row">
-    {#if onContinue}<button class="primary" type="button" onclick={onContinue}>
-        Continue
-      </button>{/if}
+    {#if onContinue}
+      <button class="primary" type="button" onclick={onContinue}>Continue</button>
+    {/if}
     <button type="button" onclick={onCancel}>Cancel</button>
   </div>
 </main>

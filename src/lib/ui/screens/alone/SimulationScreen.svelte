@@ -197,9 +197,11 @@
       {onKeepWriting}
       isDeskOpen={cluster.isDeskOpen}
       onDesk={() => (cluster.isDeskOpen ? cluster.closeDesk() : (cluster.isDeskOpen = true))}
-      inputHint={protocol.instances?.inputs === 'all' && !cluster.isByHand
-        ? 'The others get random ones.'
-        : ''}
+      inputHint={
+        protocol.instances?.inputs === 'all' && !cluster.isByHand
+          ? 'The others get random ones.'
+          : ''
+      }
     />
   {/snippet}
 </RoomLayout>

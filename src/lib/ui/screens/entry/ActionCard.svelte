@@ -18,7 +18,9 @@
 
 <section class="surface" {id}>
   <h2 class="row"><Icon name={icon} /><Text value={title} /></h2>
-  {#if text}<p class="soft"><Text value={text} /></p>{/if}
+  {#if text}
+    <p class="soft"><Text value={text} /></p>
+  {/if}
   {@render children()}
 </section>
 

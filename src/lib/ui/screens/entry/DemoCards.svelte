@@ -16,9 +16,11 @@
     </h2>
     <p class="soft">
       <Text
-        value={isPhone
-          ? 'Hidden tabs sleep here, so bots take the other seats.'
-          : 'One press, and the room runs. If the browser blocks a tab, a bot takes that seat.'}
+        value={
+          isPhone
+            ? 'Hidden tabs sleep here, so bots take the other seats.'
+            : 'One press, and the room runs. If the browser blocks a tab, a bot takes that seat.'
+        }
       />
     </p>
   </header>
@@ -28,7 +30,9 @@
         <div class="sketch"><DemoSketch {demo} /></div>
         <h3 translate="no">{demo.title}</h3>
         <p class="soft">
-          {#each demo.sentences as sentence (sentence)}<span><Text value={sentence} /></span>{/each}
+          {#each demo.sentences as sentence (sentence)}
+            <span><Text value={sentence} /></span>
+          {/each}
         </p>
         <button
           class={{ primary: i === 0 }}

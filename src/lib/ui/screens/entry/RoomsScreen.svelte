@@ -113,7 +113,8 @@
           {#if seatVersionProblem !== ''}
             <div class="listed">
               <p>
-                A seat that cannot be opened <span class="small soft">
+                A seat that cannot be opened
+                <span class="small soft">
                   <Text value={seatVersionProblem} />
                 </span>
               </p>

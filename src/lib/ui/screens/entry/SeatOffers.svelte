@@ -25,7 +25,7 @@
         </span>
       </p>
       <button type="button" disabled={busy} onclick={() => onResume(id)}>
-        Come back<span class="unseen"> <Text value="as {name}" /></span>
+        Come back<span class="unseen"><Text value="as {name}" /></span>
       </button>
     </li>
   {/each}

@@ -23,7 +23,9 @@
     <GroupStateSign state={group.state} />
     <span class="word"><Text value={groupStateLabel(group.state, verb)} /></span>
   </span>
-  {#if group.isDone}<span class="done"><Text value="done" /></span>{/if}
+  {#if group.isDone}
+    <span class="done"><Text value="done" /></span>
+  {/if}
   <span class={['ring', { crowded: names.length > 5 }]}>
     <b class="number" translate="no">{group.number}</b>
     {#each group.seats as seat, i (i)}

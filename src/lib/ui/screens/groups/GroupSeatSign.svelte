@@ -33,9 +33,13 @@
   alarm={condition === 'cut off' ? 'cut' : undefined}
   {symbol}
 >
-  {#if isHarmed}<span class="row">
+  {#if isHarmed}
+    <span class="row">
       <Icon name={condition === 'forked' ? 'branch' : 'broken'} size="1.5em" />
-    </span>{:else if hasBotIcon(seat)}<Icon name="bot" size="1.2em" />{/if}
+    </span>
+  {:else if hasBotIcon(seat)}
+    <Icon name="bot" size="1.2em" />
+  {/if}
 </ReplicaSign>
 
 <style>

@@ -26,18 +26,26 @@
 <main>
   {#if place || (groups.instruction && !isGathering)}<GroupBanner {groups} {onChoose} />{/if}
   <div class="stack loose">
-    {#if isGathering && place}<b class="number" translate="no" aria-hidden="true">
+    {#if isGathering && place}
+      <b class="number" translate="no" aria-hidden="true">
         {place.number}
-      </b>{:else}<Icon name="rings" size={56} />{/if}
+      </b>
+    {:else}
+      <Icon name="rings" size={56} />
+    {/if}
     <h1>
       <Text value={place ? `You are in group ${place.number}` : title} />
     </h1>
     <p role="status"><Text value={describeGroupWait(groups, hasCode ? 'loaded' : 'loading')} /></p>
     {#if isGathering && place}
       <ul aria-label="Members">
-        {#each place.members as { id, name } (id)}<li><bdi translate="no">{name}</bdi></li>{/each}
+        {#each place.members as { id, name } (id)}
+          <li><bdi translate="no">{name}</bdi></li>
+        {/each}
       </ul>
-    {:else if isGathering}<GroupChoiceForm {groups} {onChoose} />{/if}
+    {:else if isGathering}
+      <GroupChoiceForm {groups} {onChoose} />
+    {/if}
     <p class="soft">Keep this page open.</p>
   </div>
   <button class="quiet" type="button" onclick={onLeave}>Leave the room</button>

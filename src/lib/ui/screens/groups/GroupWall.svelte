@@ -41,9 +41,13 @@
       {#if counts.length > 0}<ExperimentCounts {counts} isRunning />{/if}
       <div class={['state', { second: counts.length > 0 }]}>
         <h1 class="number"><Text value={describeGroupBoard(groups)} /></h1>
-        {#if board}<p><Text value={explainGroupBoard(board)} /></p>{/if}
+        {#if board}
+          <p><Text value={explainGroupBoard(board)} /></p>
+        {/if}
       </div>
-      {#if instruction}<p class="instruction dark" dir="auto"><Text value={instruction} /></p>{/if}
+      {#if instruction}
+        <p class="instruction dark" dir="auto"><Text value={instruction} /></p>
+      {/if}
     </div>
     {#if board}
       <GroupGrid {board} fillsParent={large.current} {orders} />

@@ -48,9 +48,13 @@
       </button>
     </div>
     <p class="typed"><span class="soft">or type</span> <JoinAddress {url} /></p>
-    {#if site?.warning}<p class="warning small tone-unknown"><Text value={site.warning} /></p>{/if}
+    {#if site?.warning}
+      <p class="warning small tone-unknown"><Text value={site.warning} /></p>
+    {/if}
     <div class="link"><CopyField text={url} label="Invite link" /></div>
-    {#if site && site.choices.length > 1}<div class="address"><AddressPicker {site} /></div>{/if}
+    {#if site && site.choices.length > 1}
+      <div class="address"><AddressPicker {site} /></div>
+    {/if}
   {/if}
   <a class="tab button quiet" href={tabUrl} target="_blank" rel="noopener">
     <Icon name="open" />Open a replica in a new tab

@@ -54,9 +54,11 @@
 <TopBar>
   <p class={['small soft ellipsis', { facilitator: header.facilitator }]}>
     <Text
-      value={header.facilitator
-        ? 'You are the facilitator.'
-        : roomDisplayName(header.code, header.facilitatorName)}
+      value={
+        header.facilitator
+          ? 'You are the facilitator.'
+          : roomDisplayName(header.code, header.facilitatorName)
+      }
     />
   </p>
   {#snippet tools()}

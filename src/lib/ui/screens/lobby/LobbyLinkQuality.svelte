@@ -47,7 +47,9 @@
     <span class="tone-{verdict.tone}"><Text value={verdict.text} /></span>
     <Text value={verdict.remedy} />
   </p>
-  {#each notes as note (note)}<p class="small soft"><Text value={note} /></p>{/each}
+  {#each notes as note (note)}
+    <p class="small soft"><Text value={note} /></p>
+  {/each}
 
   {#if members.length <= tableMax}
     <RoundTripMatrix {members} {pairs} />

@@ -29,7 +29,9 @@
     <li class={['row wrap', { mine: member.mine, screen: !member.wantsSeat }]}>
       <Icon name={iconOf(member)} size={16} />
       <bdi class="name" translate="no">{member.name}</bdi>
-      {#if tags(member)}<span class="small soft"><Text value={tags(member)} /></span>{/if}
+      {#if tags(member)}
+        <span class="small soft"><Text value={tags(member)} /></span>
+      {/if}
       {#if member.link !== null && (member.link.state !== 'up' || isIndirectPath(member.link.path))}
         <span class="small tone-{linkTones[member.link.state]}">
           <Text value={describeLink(member.link)} />

@@ -85,9 +85,9 @@
     <LobbyMembers {members} />
     <p role="status">
       <Text
-        value={header.relayed
-          ? describeReachability(members)
-          : describeMemberPairs(memberPairs(members))}
+        value={
+          header.relayed ? describeReachability(members) : describeMemberPairs(memberPairs(members))
+        }
       />
     </p>
     {#if devices.length > 1}

@@ -74,13 +74,15 @@
             <RingLabel
               box={label}
               {fonts}
-              name={member
-                ? fittingNameOf(
-                    { name, mine },
-                    { names, initials: short },
-                    label.width / fonts.name,
-                  )
-                : name}
+              name={
+                member
+                  ? fittingNameOf(
+                      { name, mine },
+                      { names, initials: short },
+                      label.width / fonts.name,
+                    )
+                  : name
+              }
               isMine={mine}
               words={remark === '' ? [] : [{ text: remark, tone: 'plain' }]}
               crownHeight={0}

@@ -92,10 +92,19 @@
     {fixed}
   >
     <div class="cards">
-      {#each roomOptions.filter(({ isOn }) => isOn || !fixed) as { title, description, isOn, set } (title)}
+      {#each
+        roomOptions.filter(({ isOn }) => isOn || !fixed) as {
+          title,
+          description,
+          isOn,
+          set,
+        } (title)
+      }
         <label class={{ chosen: isOn }}>
           {#if !fixed}<input type="checkbox" checked={isOn} onchange={() => set(!isOn)} />{/if}
-          <span><strong><Text value="{title}." /></strong> <Text value={description} /></span>
+          <span>
+            <strong><Text value="{title}." /></strong> <Text value={description} />
+          </span>
         </label>
       {/each}
     </div>

@@ -56,7 +56,9 @@
         <Text value="{header.protocolTitle}, {timeoutsTitle(header.chosenProfile)}" />
       </span>
     </button>
-  {:else}{@render settings()}{/if}
+  {:else}
+    {@render settings()}
+  {/if}
 </div>
 {#if header.facilitator || !phone.current}
   <div class="go stack tight">

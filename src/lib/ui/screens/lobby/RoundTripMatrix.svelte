@@ -27,7 +27,9 @@
 
 <ScrollRegion label="Table of round trips">
   <table>
-    <caption class="unseen">Round trips between the devices, in milliseconds</caption>
+    <caption class="unseen">
+      Round trips between the devices, in milliseconds
+    </caption>
     <thead>
       <tr>
         <td></td>

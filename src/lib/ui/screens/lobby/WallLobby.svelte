@@ -52,7 +52,9 @@
     </div>
     <div class="address">
       <p class="typed"><span class="soft">or type</span> <JoinAddress {url} /></p>
-      {#if warning}<p class="small tone-unknown"><Text value={warning} /></p>{/if}
+      {#if warning}
+        <p class="small tone-unknown"><Text value={warning} /></p>
+      {/if}
     </div>
   </div>
 </SlideLayout>

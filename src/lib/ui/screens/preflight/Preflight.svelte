@@ -29,10 +29,14 @@
     {#each checks as { title, tone, text, remedy } (title)}
       <li>
         <span class="sign wash-{tone}" aria-hidden="true"><Text value={signs[tone]} /></span>
-        <h2><Text value={title} /><span class="unseen"><Text value=": {marks[tone]}" /></span></h2>
+        <h2>
+          <Text value={title} /><span class="unseen"><Text value=": {marks[tone]}" /></span>
+        </h2>
         <p>
           <Text value={text} />
-          {#if remedy !== ''}<span class="remedy"><Text value={remedy} /></span>{/if}
+          {#if remedy !== ''}
+            <span class="remedy"><Text value={remedy} /></span>
+          {/if}
         </p>
       </li>
     {/each}

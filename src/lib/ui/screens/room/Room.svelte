@@ -170,9 +170,9 @@
       liar={view.forensics?.liar}
       onProof={() => layout.inspect('Lies')}
       onPbft={suggestion?.repeatsLie ? undefined : () => actions.repeatLieUnder('pbft')}
-      onNewCluster={mayOrder && !isPlain
-        ? () => actions.changeCluster({ state: 'empty' })
-        : undefined}
+      onNewCluster={
+        mayOrder && !isPlain ? () => actions.changeCluster({ state: 'empty' }) : undefined
+      }
       remediesFor={(blamed) => fileRemediesOf(view, blamed, actions, () => (isEditingFile = true))}
     />
   {/snippet}
@@ -184,7 +184,9 @@
         onClose={() => actions.setSuggestionsClosed(true)}
       />
     {/if}
-    {#if isByHand && !past && !view.replica && view.commands.some(({ state }) => state === 'waiting')}
+    {#if
+      isByHand && !past && !view.replica && view.commands.some(({ state }) => state === 'waiting')
+    }
       <Note
         text="Your command has no answer, and your client’s timer stands still."
         label="Your client"

@@ -22,8 +22,12 @@
     <strong><Text value="Lab: {header.bug}" /></strong>
   </li>
 {/if}
-{#if header.frozen}<li class="tone-ok"><strong>Frozen</strong></li>{/if}
+{#if header.frozen}
+  <li class="tone-ok"><strong>Frozen</strong></li>
+{/if}
 {#if header.locked && !header.group}<li>Locked</li>{/if}
 {#if !header.lies}<li>No lies</li>{/if}
-{#each on as { name, title, benefit } (name)}<li title={benefit}><Text value={title} /></li>{/each}
+{#each on as { name, title, benefit } (name)}
+  <li title={benefit}><Text value={title} /></li>
+{/each}
 {#if !header.seated}<li>No seat</li>{/if}

@@ -57,13 +57,15 @@
     {#if tools}
       <MenuGroup title="Lead the room">
         {@render tools()}
-        {#if offersKeepWriting}<fieldset disabled={isPast}>
+        {#if offersKeepWriting}
+          <fieldset disabled={isPast}>
             <KeepWritingSwitch
               isOn={header.writing !== 'off'}
               blocker={header.writingBlocker}
               onChange={actions.keepWriting}
             />
-          </fieldset>{/if}
+          </fieldset>
+        {/if}
       </MenuGroup>
     {/if}
     <MenuGroup title="The cluster">
@@ -123,11 +125,9 @@
       {@render opens('invite', 'qr', addsPhones(header) ? 'Add your phone…' : 'Invite…')}
     {/if}
     {@render opens('recording', 'record', 'Recording…')}
-    {#if !header.facilitator && !header.group}{@render opens(
-        'facilitators',
-        'person',
-        'Facilitators…',
-      )}{/if}
+    {#if !header.facilitator && !header.group}
+      {@render opens('facilitators', 'person', 'Facilitators…')}
+    {/if}
   {/snippet}
 </BarMenu>
 

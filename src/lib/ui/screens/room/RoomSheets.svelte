@@ -35,7 +35,9 @@
   <AddPhoneSheet {view} {actions} {onClose} />
 {:else if sheet === 'invite'}
   <Sheet title="Invite" {onClose}>
-    {#if header.signaling.text !== ''}<p><SignalingNote signaling={header.signaling} /></p>{/if}
+    {#if header.signaling.text !== ''}
+      <p><SignalingNote signaling={header.signaling} /></p>
+    {/if}
     <Invite {code} url={header.inviteUrl} tabUrl={header.tabUrl} />
     <AddressChangeNote />
   </Sheet>
@@ -68,9 +70,11 @@
       <div class="with-button">
         <span class="small soft">
           <Text
-            value={header.recorded
-              ? 'If you stop, all tabs delete what they have recorded.'
-              : 'Each replica is recorded from its next start.'}
+            value={
+              header.recorded
+                ? 'If you stop, all tabs delete what they have recorded.'
+                : 'Each replica is recorded from its next start.'
+            }
           />
         </span>
         <button type="button" onclick={() => actions.record(!header.recorded)}>

@@ -32,9 +32,9 @@
       {picture}
       room={header}
       isWall
-      onNewCluster={header.facilitator
-        ? () => actions.changeCluster({ state: 'empty' })
-        : undefined}
+      onNewCluster={
+        header.facilitator ? () => actions.changeCluster({ state: 'empty' }) : undefined
+      }
       remediesFor={(blamed) => fileRemediesOf(view, blamed, actions, null)}
     />
   {/snippet}

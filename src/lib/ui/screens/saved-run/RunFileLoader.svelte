@@ -123,7 +123,9 @@
         storage and no network.
       </p>
     {:else if result}
-      <p><strong class="tone-{tones[result.state]}"><Text value="{result.title}." /></strong></p>
+      <p>
+        <strong class="tone-{tones[result.state]}"><Text value="{result.title}." /></strong>
+      </p>
     {/if}
   </div>
   {#if isWatchable}
@@ -148,19 +150,25 @@
         <dt>Now</dt>
         <dd><code translate="no">{now}</code></dd>
       </dl>
-      {#if because !== ''}<p class="small"><Text value={because} /></p>{/if}
+      {#if because !== ''}
+        <p class="small"><Text value={because} /></p>
+      {/if}
     {/if}
     <ul class="small number">
       {#each result.incarnations as incarnation, i (i)}
         <li>
           <strong><Text value={incarnation.title} /></strong>:
           <span class="tone-{tones[incarnation.state]}"><Text value={incarnation.result} /></span>
-          {#each incarnation.gaps as gap (gap)}<span class="soft">
+          {#each incarnation.gaps as gap (gap)}
+            <span class="soft">
               <Text value={gap} />
-            </span>{/each}
+            </span>
+          {/each}
         </li>
       {/each}
-      {#each result.gaps as gap (gap)}<li><Text value={gap} /></li>{/each}
+      {#each result.gaps as gap (gap)}
+        <li><Text value={gap} /></li>
+      {/each}
     </ul>
   {/if}
 </section>

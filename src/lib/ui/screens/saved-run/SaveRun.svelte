@@ -43,9 +43,11 @@
     Leave out names, values and the room’s code. The file can be watched, but not replayed.
   </label>
   <button type="button" onclick={press}>
-    {#if saveTask.isBusy}<Text value="Cancel" />{:else}<Icon name="disk" /><Text
-        value="Save this run"
-      />{/if}
+    {#if saveTask.isBusy}
+      <Text value="Cancel" />
+    {:else}
+      <Icon name="disk" /><Text value="Save this run" />
+    {/if}
   </button>
   <SaveNowButton task={saveTask} />
   <p class="small number" role="status"><Text value={saveTask.text} /></p>

@@ -110,9 +110,11 @@
     {/snippet}
     {#snippet headline()}
       <Headline {picture} onProof={() => layout?.inspect('Lies')} />
-      {#if saved.problem !== ''}<p class="small tone-fail" role="alert">
+      {#if saved.problem !== ''}
+        <p class="small tone-fail" role="alert">
           <Text value={saved.problem} />
-        </p>{/if}
+        </p>
+      {/if}
     {/snippet}
     {#snippet ring()}
       <Ring {picture} onOpen={(seat) => layout?.inspectSeat(seat)} />
@@ -121,7 +123,9 @@
       {#if inspector.tab === 'Log'}
         <LogTab {picture} />
       {:else if inspector.tab === 'Events'}
-        {#each source.gaps as gap (gap)}<p class="small soft"><Text value={gap} /></p>{/each}
+        {#each source.gaps as gap (gap)}
+          <p class="small soft"><Text value={gap} /></p>
+        {/each}
         <EventList events={run.events} />
       {:else if inspector.tab === 'Steps'}
         <StepsTab

@@ -14,6 +14,9 @@
 {:then setup}
   <SimulationPage {setup} onClose={() => void goto('#/scenarios')} />
 {:catch error}
-  {#if error instanceof UnknownScenarioError}<NotFound what="scenario" />{:else}<LoadErrorPage
-    />{/if}
+  {#if error instanceof UnknownScenarioError}
+    <NotFound what="scenario" />
+  {:else}
+    <LoadErrorPage />
+  {/if}
 {/await}

@@ -43,9 +43,11 @@
     </button>
     <ul class="legend wrap soft">
       {#if !isGuide && step !== null}
-        {#if has('ran')}<li>
+        {#if has('ran')}
+          <li>
             <Text value={step > 0 ? `ran in step ${step}` : 'ran at the start'} />
-          </li>{/if}
+          </li>
+        {/if}
         {#if has('changed')}<li class="changed">changed a variable</li>{/if}
       {/if}
     </ul>
@@ -65,7 +67,9 @@
       />
     </div>
     {#if isGuide}
-      <ScrollRegion label="What you can call"><div class="guide"><ApiGuide /></div></ScrollRegion>
+      <ScrollRegion label="What you can call">
+        <div class="guide"><ApiGuide /></div>
+      </ScrollRegion>
     {/if}
   </div>
   <div class="actions row wrap">{@render children()}</div>

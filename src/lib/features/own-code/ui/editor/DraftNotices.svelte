@@ -38,8 +38,8 @@
 {#if !draft.isSaved}
   <div class="row wrap spread small wash-fail">
     <p role="alert">
-      <strong>This browser does not save your text.</strong> Its storage is full or switched off. Download
-      the file before you close this tab.
+      <strong>This browser does not save your text.</strong> Its storage is full or switched off.
+      Download the file before you close this tab.
     </p>
     <button class="compact" type="button" onclick={() => downloadText(draft.source, fileName)}>
       Download

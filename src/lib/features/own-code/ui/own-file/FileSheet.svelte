@@ -102,12 +102,11 @@
       </button>
       <a class="button" href="#/code" target="_blank" rel="noopener">Check in a new tab</a>
       <p class="small soft" role="status">
-        {#if isLong}<Text
-            value="A file may have {formatThousands(sourceCharactersMax)} characters."
-          />
-        {:else if isSeated}<Text
-            value={halt ? 'Your replica has stopped.' : 'Your replica runs on meanwhile.'}
-          />{/if}
+        {#if isLong}
+          <Text value="A file may have {formatThousands(sourceCharactersMax)} characters." />
+        {:else if isSeated}
+          <Text value={halt ? 'Your replica has stopped.' : 'Your replica runs on meanwhile.'} />
+        {/if}
       </p>
     </div>
   </div>

@@ -66,7 +66,9 @@
       <strong><Text value={name} /></strong><Text
         value={file.source === null ? '.' : `, ${formatLineCount(file.source)}.`}
       />
-      {#if warning !== ''}<span class="tone-unknown"><Text value={warning} /></span>{/if}
+      {#if warning !== ''}
+        <span class="tone-unknown"><Text value={warning} /></span>
+      {/if}
       {#if isDraftWaiting && draft?.isForeign}
         <Text value="Your draft came from a link or a file, so it runs only if you choose it." />
       {:else if isDraftWaiting && file.origin === 'draft'}
@@ -80,9 +82,7 @@
         </button>
       {/if}
       {#if draft && isDraftWaiting}
-        <button class="compact" type="button" onclick={() => useDraft(draft)}>
-          Use my draft
-        </button>
+        <button class="compact" type="button" onclick={() => useDraft(draft)}>Use my draft</button>
       {/if}
       <OpenFileButton
         label="Open a file"

@@ -31,7 +31,9 @@
 
 <button class="compact" type="button" onclick={() => field.click()}><Text value={label} /></button>
 <input bind:this={field} type="file" accept=".ts,.js,.txt" hidden onchange={open} />
-{#if problem !== ''}<p class="small tone-fail" role="alert"><Text value={problem} /></p>{/if}
+{#if problem !== ''}
+  <p class="small tone-fail" role="alert"><Text value={problem} /></p>
+{/if}
 
 <style>
   p {

@@ -45,7 +45,9 @@
   </ul>
   <ol class="soft" aria-label="Hints" aria-live="polite">
     {#each hints.slice(0, solved ? 0 : hintsShown) as hint, i (i)}
-      <li><strong><Text value="Hint {i + 1}." /></strong> <Text value={hint} /></li>
+      <li>
+        <strong><Text value="Hint {i + 1}." /></strong> <Text value={hint} />
+      </li>
     {/each}
   </ol>
   {#if hintsShown < hints.length && !solved}

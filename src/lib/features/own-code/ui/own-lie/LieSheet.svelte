@@ -76,9 +76,11 @@
         <LieRules isSigned={protocolNamed(cluster.protocol).signed} />
         <p class="soft">
           <Text
-            value={isOn
-              ? 'Your replica runs your lie. An edit counts when you press Start lying again.'
-              : 'After its first changed message, everybody sees that you lie, but not how.'}
+            value={
+              isOn
+                ? 'Your replica runs your lie. An edit counts when you press Start lying again.'
+                : 'After its first changed message, everybody sees that you lie, but not how.'
+            }
           />
         </p>
       </div>

@@ -48,7 +48,9 @@
           onclick={() => show(type, 0)}
         >
           <span translate="no">{type}</span>
-          {#if changed > 0}<span class="tone-fail"><Text value="{changed} changed" /></span>{/if}
+          {#if changed > 0}
+            <span class="tone-fail"><Text value="{changed} changed" /></span>
+          {/if}
         </button>
       {/each}
     </div>
@@ -69,9 +71,11 @@
             <tr>
               <th scope="row">
                 <Text value="To" /> <span translate="no">{joinNames(to.map(nameOf))}</span>
-                {#if lines.length > 0}<span class="line soft">
+                {#if lines.length > 0}
+                  <span class="line soft">
                     <Text value="line {lines.at(-1)}" />
-                  </span>{/if}
+                  </span>
+                {/if}
               </th>
               <td><MessageFields card={honest} /></td>
               <td>

@@ -120,15 +120,21 @@
     {/each}
   </p>
   <SideBySideTable {titles} rows={comparisonRowTitles} {columns} />
-  {#each caveats as caveat (caveat)}<p class="small"><Text value={caveat} /></p>{/each}
+  {#each caveats as caveat (caveat)}
+    <p class="small"><Text value={caveat} /></p>
+  {/each}
   <p class="small soft" role="status">
-    {#if hasFailed}<Text value="The protocols could not be loaded." />
-    {:else if columns.length < titles.length}<Text value="Simulating {titles[columns.length]}…" />
-    {:else}<Text
+    {#if hasFailed}
+      <Text value="The protocols could not be loaded." />
+    {:else if columns.length < titles.length}
+      <Text value="Simulating {titles[columns.length]}…" />
+    {:else}
+      <Text
         value="All figures were measured just now. They describe Synod’s implementations, with the
         switches of a new room. A replica waits 1.5 s for its leader: less with a linear view change,
         and up to 3 s if its protocol draws that time at random."
-      />{/if}
+      />
+    {/if}
   </p>
   <Disclosure look="boxed" title="Protocols without clients" summary="single decisions.">
     <SingleDecisionTable {nodes} />

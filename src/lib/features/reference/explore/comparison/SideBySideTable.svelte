@@ -15,7 +15,9 @@
   <thead>
     <tr>
       <th scope="col"><span class="unseen">Figure</span></th>
-      {#each titles as title (title)}<th scope="col"><Text value={title} /></th>{/each}
+      {#each titles as title (title)}
+        <th scope="col"><Text value={title} /></th>
+      {/each}
     </tr>
   </thead>
   <tbody>
@@ -34,21 +36,30 @@
                 <a class="figure number tone-{cell.tone}" href={cell.href}>
                   <Text value={cell.text} />
                 </a>
-                {#if cell.amount}<div
-                    class="bar"
-                    style:width="{(100 * cell.amount) / most}%"
-                  ></div>{/if}
-                {#if cell.all}<p class="runs small soft">
-                    {#each cell.all as { href, text }, i (i)}<a {href}>
+                {#if cell.amount}
+                  <div class="bar" style:width="{(100 * cell.amount) / most}%"></div>
+                {/if}
+                {#if cell.all}
+                  <p class="runs small soft">
+                    {#each cell.all as { href, text }, i (i)}
+                      <a {href}>
                         <Text value={text} />
-                      </a>{/each}
-                  </p>{/if}
-                {#each cell.parts ?? [] as part (part)}<p class="small soft">
+                      </a>
+                    {/each}
+                  </p>
+                {/if}
+                {#each cell.parts ?? [] as part (part)}
+                  <p class="small soft">
                     <Text value={part} />
-                  </p>{/each}
-                {#if cell.note}<p class="small"><Text value={cell.note} /></p>{/if}
+                  </p>
+                {/each}
+                {#if cell.note}
+                  <p class="small"><Text value={cell.note} /></p>
+                {/if}
               </div>
-            {:else}<span class="soft">…</span>{/if}
+            {:else}
+              <span class="soft">…</span>
+            {/if}
           </td>
         {/each}
       </tr>

@@ -22,7 +22,9 @@
         {#each hidden as { to, order } (to)}
           <p class="told">
             {@render general('Ana', liar)}
-            <span class="arrow"><span class="unseen">says</span><b><Text value={order} /></b></span>
+            <span class="arrow">
+              <span class="unseen">says</span><b><Text value={order} /></b>
+            </span>
             <span class="unseen">to</span>
             {@render general(to, liar)}
           </p>

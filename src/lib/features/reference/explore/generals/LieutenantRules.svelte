@@ -34,9 +34,11 @@
         {#each ['Ana says', 'Ben reports'] as who, k (who)}
           <tr>
             <th scope="row"><Text value={who} /></th>
-            {#each orderCaseLabels as words, i (i)}<th scope="col">
+            {#each orderCaseLabels as words, i (i)}
+              <th scope="col">
                 <Text value={words[k]} />
-              </th>{/each}
+              </th>
+            {/each}
           </tr>
         {/each}
       </thead>
@@ -44,7 +46,9 @@
         {#each rules as { does, how }, i (i)}
           <tr>
             <th class="tone-fail how" scope="row"><Text value="✗ {how}" /></th>
-            {#each does as word, k (k)}<td class={word}><Text value={word} /></td>{/each}
+            {#each does as word, k (k)}
+              <td class={word}><Text value={word} /></td>
+            {/each}
           </tr>
         {/each}
       </tbody>

@@ -42,7 +42,8 @@
           ? 'say'
           : 'says'}
         retreat. You get {heard.length} of the messages, take majorities of majorities, and"
-      /> <b><Text value={decision} /></b>.
+      />
+      <b><Text value={decision} /></b>.
     </p>
     <dl>
       {#each rounds.slice(0, liars.length + 1) as title, i (title)}

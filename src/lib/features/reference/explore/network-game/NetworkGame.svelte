@@ -124,9 +124,13 @@
     <section class="told surface" aria-label="What happened">
       <h2>What happened</h2>
       <ol class="small" aria-live="polite">
-        {#each sentences as sentence, i (i)}<li><Text value={sentence} /></li>{:else}<li>
+        {#each sentences as sentence, i (i)}
+          <li><Text value={sentence} /></li>
+        {:else}
+          <li>
             <Text value="Ana and Ben want tea, and Eva wants soup." />
-          </li>{/each}
+          </li>
+        {/each}
       </ol>
     </section>
     <section class="surface" aria-label="Score"><Scoreboard {game} {scores} /></section>
@@ -136,8 +140,8 @@
       value="Fischer, Lynch and Paterson proved in 1985 that a network whose messages may take any
       time can do this to every deterministic protocol that tolerates one crash. The game runs the
       rules of Ben-Or’s protocol, and the lamps come from trying every order of messages. Next:"
-    /> <a href="#/lessons/toss-for-it">the lesson</a>, or
-    <a href="#/alone/benor">a whole cluster</a>.
+    />
+    <a href="#/lessons/toss-for-it">the lesson</a>, or <a href="#/alone/benor">a whole cluster</a>.
   </p>
 </Page>
 

@@ -8,9 +8,11 @@
 </script>
 
 {#await unknownItemProblem(item) then unknown}
-  {#if unknown !== ''}<p class="small tone-fail">
+  {#if unknown !== ''}
+    <p class="small tone-fail">
       <Text value="{unknown} The other items work." />
-    </p>{/if}
+    </p>
+  {/if}
 {:catch}
   <p class="small tone-unknown">The scenario did not load.</p>
 {/await}

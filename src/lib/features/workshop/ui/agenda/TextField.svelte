@@ -25,10 +25,11 @@
 
 <div class="stack tight">
   <label for={id}><Text value={label} /></label>
-  {#if rows}<textarea {...field} {rows}></textarea>{:else}<input
-      {...field}
-      autocomplete="off"
-    />{/if}
+  {#if rows}
+    <textarea {...field} {rows}></textarea>
+  {:else}
+    <input {...field} autocomplete="off" />
+  {/if}
   {#if value.length >= lengthMax}
     <p class="small tone-unknown" role="alert">
       <Text value="This field is full: it takes {lengthMax} characters." />

@@ -32,10 +32,14 @@
       <ul class="wrap">
         {#each entries as [key, value], i (i)}
           <li class="mono" translate="no"><bdi>{key}</bdi> = <bdi>{value}</bdi></li>
-        {:else}<li class="soft">Nothing yet.</li>{/each}
-        {#if total > entries.length}<li class="soft">
+        {:else}
+          <li class="soft">Nothing yet.</li>
+        {/each}
+        {#if total > entries.length}
+          <li class="soft">
             <Text value="And {total - entries.length} more." />
-          </li>{/if}
+          </li>
+        {/if}
       </ul>
     </section>
   {/if}

@@ -132,9 +132,9 @@
     {#snippet head()}<h1>You are not in the room any more</h1>{/snippet}
     <HallKeptOut id={guest.id} />
     {#snippet caption()}<p>Keep this page open. It goes on by itself.</p>{/snippet}
-    {#snippet foot()}<button class="quiet leave" type="button" onclick={onLeave}>
-        Leave
-      </button>{/snippet}
+    {#snippet foot()}
+      <button class="quiet leave" type="button" onclick={onLeave}>Leave</button>
+    {/snippet}
   </SlideLayout>
 {:else if groups && isWall}
   {#await import('#ui/screens/groups/GroupWall.svelte')}
@@ -158,9 +158,11 @@
   <SlideLayout {isWall} {notes} {foot}>
     {#snippet head()}<h1>What we found out</h1>{/snippet}
     <Verdicts {summary} own={guestState.own.score} {isWall} />
-    {#snippet caption()}<p>
+    {#snippet caption()}
+      <p>
         <Text value="{isWall ? '' : 'This is the end of the workshop. '}What surprised you?" />
-      </p>{/snippet}
+      </p>
+    {/snippet}
   </SlideLayout>
 {:else if cluster}
   <SlideLayout {isWall} {notes} {foot}>
@@ -183,9 +185,11 @@
   <WallLobby {code} url={inviteUrl} names={[]} people={guestState.people} {notes} {foot} />
 {:else}
   <SlideLayout {isWall} {notes} {foot}>
-    {#snippet head()}<p class="small soft">
+    {#snippet head()}
+      <p class="small soft">
         <Text value={roomDisplayName(code, hostName)} />
-      </p>{/snippet}
+      </p>
+    {/snippet}
     {#if name === ''}
       <h1 class="greeting">Entering the hall…</h1>
     {:else}

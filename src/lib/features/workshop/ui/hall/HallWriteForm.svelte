@@ -76,16 +76,22 @@
     </button>
   </form>
   <p id="{id}-quota" class="small soft number">
-    {#if writing !== 'open'}<Text value={writesClosedLabels[writing]} />
-    {:else if seconds > 0}<Text value="You can write again in {seconds} s." />
-    {:else}<Text
+    {#if writing !== 'open'}
+      <Text value={writesClosedLabels[writing]} />
+    {:else if seconds > 0}
+      <Text value="You can write again in {seconds} s." />
+    {:else}
+      <Text
         value="You can write once in {hallWriteLimits.pauseMsMin /
-          1_000} s, and less often when many
+        1_000} s, and less often when many
         write."
-      />{/if}
+      />
+    {/if}
   </p>
   <div role="status">
-    {#if problem}<p class="small tone-fail"><Text value={problem} /></p>{/if}
+    {#if problem}
+      <p class="small tone-fail"><Text value={problem} /></p>
+    {/if}
     <ol aria-label="Your writes">
       {#each writes.slice(0, 2) as write (write.id)}
         <li class="small">

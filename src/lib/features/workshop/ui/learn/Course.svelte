@@ -50,7 +50,9 @@
   <div class="offers row wrap spread small soft">
     <p class="row wrap">
       <span>For engineers:</span>
-      {#each practiceLinks as { title, href } (href)}<a {href}><Text value={title} /></a>{/each}
+      {#each practiceLinks as { title, href } (href)}
+        <a {href}><Text value={title} /></a>
+      {/each}
     </p>
     <p class="row wrap">
       <span>For programmers:</span><a href="#/code"><Text value="Write a Raft" /></a>

@@ -30,9 +30,12 @@
       <span class="small soft number"><Text value="{plannedStartMinute(agenda, i)} min" /></span>
       <div>
         <p {id} dir="auto"><Text value={title} /></p>
-        {#if detail}<p class="small soft" dir="auto"><Text value={detail} /></p>{/if}
+        {#if detail}
+          <p class="small soft" dir="auto"><Text value={detail} /></p>
+        {/if}
       </div>
-      {#if i === running}<strong>now</strong>
+      {#if i === running}
+        <strong>now</strong>
       {:else}
         <ConfirmButton label="Go" confirm="Go there?" describedBy={id} onConfirm={() => go(i)} />
       {/if}

@@ -45,9 +45,11 @@
 
 <svelte:window {onkeydowncapture} />
 
-{#if controls.ignored}<p class={{ wall: isWall }} role="alert">
+{#if controls.ignored}
+  <p class={{ wall: isWall }} role="alert">
     <Text value={controls.ignored.why} />
-  </p>{/if}
+  </p>
+{/if}
 
 <style>
   p {

@@ -24,12 +24,16 @@
         {#if answer === right}<strong class="tone-ok">✓ right</strong>{/if}
       </LetteredAnswer>
       <span class="number">
-        {#if tally.length > 1}<span class="soft">
+        {#if tally.length > 1}
+          <span class="soft">
             <Text value="{tally[0]?.[answer] ?? 0} →" />
-          </span>{/if}
+          </span>
+        {/if}
         <strong><Text value={count} /></strong>
       </span>
-      <i class={{ right: answer === right }} style:--share="{(100 * count) / Math.max(1, sum)}%"
+      <i
+        class={{ right: answer === right }}
+        style:--share="{(100 * count) / Math.max(1, sum)}%"
       ></i>
     </li>
   {/each}

@@ -16,7 +16,9 @@
       <dd dir="auto"><Text value={text} /></dd>
     {/each}
   </dl>
-{:else}<p class="soft">This item has no notes.</p>{/if}
+{:else}
+  <p class="soft">This item has no notes.</p>
+{/if}
 
 <style>
   dd {

@@ -106,11 +106,13 @@
           {/if}
         </div>
       {/if}
-      {#if problem !== ''}<p class="note wash-fail" role="alert"><Text value={problem} /></p>{/if}
+      {#if problem !== ''}
+        <p class="note wash-fail" role="alert"><Text value={problem} /></p>
+      {/if}
       {#if isWallBlank}<p class="note wash-unknown" role="status">The wall is blank.</p>{/if}
-      {#if header.frozen && !groups}<p class="note wash-unknown" role="status">
-          The room is frozen.
-        </p>{/if}
+      {#if header.frozen && !groups}
+        <p class="note wash-unknown" role="status">The room is frozen.</p>
+      {/if}
       {#if hands > 0}
         <p class="note wash-ok">
           <strong><Text value="{pluralize(hands, 'raised hand')}:" /></strong>
@@ -120,19 +122,18 @@
 
       <section class="surface stack tight" aria-label="Now">
         <h2>On the wall</h2>
-        {#if groups}<RemoteGroups
-            {groups}
-            {split}
-            allowsLies={header.lies}
-            actions={facilitatorActions}
-          />
-        {:else if view}<WallPreview {lessons} {view} />
+        {#if groups}
+          <RemoteGroups {groups} {split} allowsLies={header.lies} actions={facilitatorActions} />
+        {:else if view}
+          <WallPreview {lessons} {view} />
         {:else if lessons.isOn}
           <p>The summary of the lessons.</p>
           <button type="button" onclick={() => controls.dispatch({ type: 'leave' })}>
             Play freely
           </button>
-        {:else}<p>No lesson runs yet.</p>{/if}
+        {:else}
+          <p>No lesson runs yet.</p>
+        {/if}
       </section>
       {#if view}
         <section class="surface stack tight" aria-label="Notes">
@@ -183,11 +184,9 @@
         >
           Bring everybody back
         </button>
-      {:else if status && status.nextRefusal !== 'unchosen'}<PresenterButtons
-          {controls}
-          {status}
-          isLarge
-        />{/if}
+      {:else if status && status.nextRefusal !== 'unchosen'}
+        <PresenterButtons {controls} {status} isLarge />
+      {/if}
     </footer>
   {/if}
 </div>

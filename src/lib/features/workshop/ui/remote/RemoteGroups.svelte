@@ -20,15 +20,21 @@
 </script>
 
 <p class="summary number"><Text value={describeGroupBoard(groups)} /></p>
-{#if groups.instruction}<p dir="auto">
+{#if groups.instruction}
+  <p dir="auto">
     <Text value="{split.plan?.isGathering ? 'After the start: ' : ''}“{groups.instruction}”" />
-  </p>{/if}
-{#if split.plan}<div class="stack tight">
+  </p>
+{/if}
+{#if split.plan}
+  <div class="stack tight">
     <GroupControls plan={split.plan} {allowsLies} {actions} />
-  </div>{/if}
-{#if !split.plan?.isGathering && !groups.experiment}<p class="small soft">
+  </div>
+{/if}
+{#if !split.plan?.isGathering && !groups.experiment}
+  <p class="small soft">
     Healing ends crashes and lies. A broken group starts again, with an empty store.
-  </p>{/if}
+  </p>
+{/if}
 {#if groups.board}
   {#if groups.experiment}<ExperimentCounts counts={groups.board.counts} isRunning />{/if}
   <GroupGrid board={groups.board}>

@@ -39,27 +39,40 @@
 </script>
 
 {#if question}
-  {#if question.given !== ''}<p><Text value={question.given} /></p>{/if}
+  {#if question.given !== ''}
+    <p><Text value={question.given} /></p>
+  {/if}
   <p class="says" dir="auto"><Text value={question.text} /></p>
   <p class="small number"><Text value={turnout} /></p>
   {#if run && !workshop?.earlier}
     <LiveVoteCounts {question} {tally} right={lecturerNotesOf(run, agenda, lessons.nameOf).right} />
   {/if}
 {:else}
-  {#if view.setting !== ''}<p><Text value={view.setting} /></p>{/if}
+  {#if view.setting !== ''}
+    <p><Text value={view.setting} /></p>
+  {/if}
   <p class="says" dir="auto">
     <Text
-      value={view.item?.type === 'groups' && !view.groupResults
-        ? beforeGroupsHeading
-        : view.caption}
+      value={
+        view.item?.type === 'groups' && !view.groupResults ? beforeGroupsHeading : view.caption
+      }
     />
   </p>
-  {#if poll}<div class="votes"><Predictions {poll} chosen={null} isAlone={false} /></div>{/if}
+  {#if poll}
+    <div class="votes"><Predictions {poll} chosen={null} isAlone={false} /></div>
+  {/if}
 {/if}
-{#if view.warning !== ''}<p class="tone-unknown"><Text value={view.warning} /></p>{/if}
-{#if details !== ''}<p class="small soft"><Text value={details} /></p>{/if}
-{#if view.scene}<Scene scene={view.scene} featureUis={allFeaturePanelUis} />
-{:else if view.phase === 'setup'}<p class="small soft">The replicas are starting…</p>{/if}
+{#if view.warning !== ''}
+  <p class="tone-unknown"><Text value={view.warning} /></p>
+{/if}
+{#if details !== ''}
+  <p class="small soft"><Text value={details} /></p>
+{/if}
+{#if view.scene}
+  <Scene scene={view.scene} featureUis={allFeaturePanelUis} />
+{:else if view.phase === 'setup'}
+  <p class="small soft">The replicas are starting…</p>
+{/if}
 
 <style>
   p,

@@ -59,9 +59,11 @@
     <h3>By question</h3>
     <p class="soft">
       <Text
-        value={questions.length > 0
-          ? `The votes for each answer, and the right one, for ${counted(questions.length)} so far.`
-          : 'Nobody has answered a question yet.'}
+        value={
+          questions.length > 0
+            ? `The votes for each answer, and the right one, for ${counted(questions.length)} so far.`
+            : 'Nobody has answered a question yet.'
+        }
       />
     </p>
     <button
@@ -76,9 +78,11 @@
     <h3>By person</h3>
     <p class="soft">
       <Text
-        value={announced > 0
-          ? `Who answered what, for the ${counted(announced)} that announced it.`
-          : 'You get names only for questions that announce it on every screen. None has done so yet.'}
+        value={
+          announced > 0
+            ? `Who answered what, for the ${counted(announced)} that announced it.`
+            : 'You get names only for questions that announce it on every screen. None has done so yet.'
+        }
       />
     </p>
     <OptionCheckbox
@@ -98,8 +102,10 @@
     <h3>The workshop’s file</h3>
     <p class="soft" role="status">
       <Text
-        value={saving.text ||
-          'One web page with the questions, the votes and what happened. It opens without a server, and does not say who answered what.'}
+        value={
+          saving.text ||
+          'One web page with the questions, the votes and what happened. It opens without a server, and does not say who answered what.'
+        }
       />
     </p>
     <button type="button" disabled={records.length === 0} onclick={saveFile}>

@@ -28,13 +28,15 @@
   <legend><Text value={legend} /></legend>
   {#each shown as { name, title, description } (name)}
     <label class={{ chosen: name === chosen }}>
-      {#if !fixed}<input
+      {#if !fixed}
+        <input
           type="radio"
           name={group}
           value={name}
           checked={name === chosen}
           onchange={() => onChoose(name)}
-        />{/if}
+        />
+      {/if}
       <span>
         <strong><Text value={title} /></strong>
         <Text value={description} />

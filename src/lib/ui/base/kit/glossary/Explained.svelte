@@ -79,7 +79,11 @@
           >
             <Text value={piece} />
           </span>
-        {:else if isVerbatim}<span translate="no">{piece}</span>{:else}<Text value={piece} />{/if}
+        {:else if isVerbatim}
+          <span translate="no">{piece}</span>
+        {:else}
+          <Text value={piece} />
+        {/if}
       {/each}
     </span>
   {/each}

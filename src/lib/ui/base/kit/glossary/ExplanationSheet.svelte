@@ -29,7 +29,9 @@
 </script>
 
 <Sheet {title} {onClose}>
-  {#if about}<p class="soft"><Text value={/[.…!?]$/.test(about) ? about : `${about}.`} /></p>{/if}
+  {#if about}
+    <p class="soft"><Text value={/[.…!?]$/.test(about) ? about : `${about}.`} /></p>
+  {/if}
   <p class="answer"><Text value={text} /></p>
   {#if lesson}
     <!-- The lesson opens in a new tab, so that the user does not lose their seat or their simulated run. -->

@@ -44,9 +44,11 @@
     <span class={['sign', { arrow: !icon }]}><Icon name={icon ?? 'down'} size={16} /></span>
     <span class="words">
       <Text value={look === 'boxed' ? `${title}:` : title} />
-      {#if note}<span class={['summary', { ellipsis: look === 'setting' }]}>
+      {#if note}
+        <span class={['summary', { ellipsis: look === 'setting' }]}>
           <Text value={note} />
-        </span>{/if}
+        </span>
+      {/if}
     </span>
   </button>
 {/snippet}
@@ -56,7 +58,9 @@
     {#if look === 'card'}
       <h2>{@render toggle('')}</h2>
       <p class="summary small number"><Text value={summary} /></p>
-    {:else}{@render toggle(summary)}{/if}
+    {:else}
+      {@render toggle(summary)}
+    {/if}
     {@render action?.()}
   </div>
   {#if isOpen}

@@ -35,9 +35,9 @@
     onclick={() => (isOpen = !isOpen)}
   >
     <Icon name={icon} /><Text value={label} />
-    {#if waiting > 0}<b class="count">
-        <Text value={waiting} /><span class="unseen"> waiting</span>
-      </b>{/if}
+    {#if waiting > 0}
+      <b class="count"><Text value={waiting} /><span class="unseen">waiting</span></b>
+    {/if}
   </button>
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it receives the clicks of its buttons) -->
   <div

@@ -12,7 +12,8 @@
     {instances === 1 ? 'One instance ended' : `${instances} instances ended on average`} in phase
     <strong>{mean.toFixed(instances === 1 ? 0 : 1)}</strong> (bars).
     <span class="soft">
-      With these inputs and a random order of messages, {expectedMean.toFixed(1)} is expected (lines).
+      With these inputs and a random order of messages, {expectedMean.toFixed(1)} is expected
+      (lines).
     </span>
   </figcaption>
   <ol class="number" aria-label="Instances by their last phase">

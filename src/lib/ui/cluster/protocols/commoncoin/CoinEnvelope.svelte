@@ -20,8 +20,11 @@
   </svg>
   <b class="coin">
     <span class="unseen">The coin of round {round}:</span>
-    {#if coin === null}<span aria-hidden="true">?</span><span class="unseen">closed</span>
-    {:else}{bitLabel(coin)}{/if}
+    {#if coin === null}
+      <span aria-hidden="true">?</span><span class="unseen">closed</span>
+    {:else}
+      {bitLabel(coin)}
+    {/if}
   </b>
   <ul class={['wrap tight', { many: seals.length > 8 }]}>
     {#each seals as { name, mine, share }, i (i)}

@@ -22,11 +22,9 @@
   );
 </script>
 
-{#if heard.length > 0}<ReceivedOrders
-    {heard}
-    {isSigned}
-    names={seats.map(({ name }) => name)}
-  />{/if}
+{#if heard.length > 0}
+  <ReceivedOrders {heard} {isSigned} names={seats.map(({ name }) => name)} />
+{/if}
 {#if isWaiting}
   <p class="small">
     <Text

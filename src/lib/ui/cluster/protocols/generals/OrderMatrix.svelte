@@ -62,10 +62,9 @@
                   {orderLabel(one)}
                 </span>
               {/each}
-              {#if !isSigned && i > 0 && deeper.length > 0}<RelayPaths
-                  heard={deeper}
-                  {names}
-                />{/if}
+              {#if !isSigned && i > 0 && deeper.length > 0}
+                <RelayPaths heard={deeper} {names} />
+              {/if}
             </td>
           {/each}
           <td><b>{decision === null ? '…' : orderName(decision)}</b></td>
@@ -76,9 +75,11 @@
 </div>
 <p class="small">
   <Explained
-    text={isSigned
-      ? 'A lieutenant keeps each signed order once. It obeys if it has exactly one, and otherwise retreats.'
-      : `A lieutenant follows the majority of its row. On a tie it retreats.${m > 1 ? ' The squares are what others heard from that general; their majority corrects the word above.' : ''}`}
+    text={
+      isSigned
+        ? 'A lieutenant keeps each signed order once. It obeys if it has exactly one, and otherwise retreats.'
+        : `A lieutenant follows the majority of its row. On a tie it retreats.${m > 1 ? ' The squares are what others heard from that general; their majority corrects the word above.' : ''}`
+    }
   />
 </p>
 <p class="small soft"><Text value={describeSynchronyAssumption(delayTicks)} /></p>

@@ -35,9 +35,11 @@
           value={observer.id}
           onchange={({ currentTarget }) => (chosen = currentTarget.value)}
         >
-          {#each observers as { id, name } (id)}<option value={id} translate="no">
+          {#each observers as { id, name } (id)}
+            <option value={id} translate="no">
               {name}
-            </option>{/each}
+            </option>
+          {/each}
         </select>
       </label>
     </header>

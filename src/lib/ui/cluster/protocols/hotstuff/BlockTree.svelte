@@ -81,7 +81,8 @@
               {row}
               chosen={row === chosen}
               onChoose={(digest) =>
-                (pinned = digest === blocks.at(-1)?.block.digest ? null : digest)}
+                (pinned = digest === blocks.at(-1)?.block.digest ? null : digest)
+              }
             />
           {/each}
         </ol>

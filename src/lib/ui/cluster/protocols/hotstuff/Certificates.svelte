@@ -28,7 +28,9 @@
         </tr>
       </thead>
       <tbody>
-        {#each certificateFormRows(n, quorum, aggregate) as { form, signatures, bytes, chosen } (form)}
+        {#each
+          certificateFormRows(n, quorum, aggregate) as { form, signatures, bytes, chosen } (form)
+        }
           <tr class={{ chosen }}>
             <th scope="row">{form}{chosen ? ', here' : ''}</th>
             <td>{signatures}</td>

@@ -15,9 +15,11 @@
 <svg width={layout.width} height={layout.height} aria-hidden="true">
   {#each layout.lines as line (line.key)}
     <path class={['line', { faded: line.faded }]} d={line.path} stroke-width={line.width} />
-    {#if line.label}<text translate="no" x={line.x} y={line.y} class={{ faded: line.faded }}>
+    {#if line.label}
+      <text translate="no" x={line.x} y={line.y} class={{ faded: line.faded }}>
         {line.label}
-      </text>{/if}
+      </text>
+    {/if}
   {/each}
   {#each rows as row, i (i)}
     {#if row.kind === 'root' || row.kind === 'open'}

@@ -30,8 +30,11 @@
                   <span class="note soft">{cell === 'absent' ? 'none' : 'not shown'}</span>
                 {:else}
                   <span class="cell" style:background={cell.colour}>
-                    {#if cell.value === null}<i>deleted</i>
-                    {:else}<b translate="no">{cell.value}</b>{/if}
+                    {#if cell.value === null}
+                      <i>deleted</i>
+                    {:else}
+                      <b translate="no">{cell.value}</b>
+                    {/if}
                   </span>
                   {#if cell.by}<span class="note soft ellipsis">by {cell.by}</span>{/if}
                 {/if}
@@ -45,7 +48,9 @@
   {#if lost.length > 0}
     <h3 class="small tone-fail">Acknowledged, and overwritten unseen</h3>
     <ul class="small" aria-label="Lost writes">
-      {#each lost.slice(0, lostWritesMax) as { text }, i (i)}<li><Text value={text} /></li>{/each}
+      {#each lost.slice(0, lostWritesMax) as { text }, i (i)}
+        <li><Text value={text} /></li>
+      {/each}
     </ul>
     {#if lost.length >= lostWritesMax}
       <p class="small soft">These are the newest. Earlier ones are warnings in the events.</p>

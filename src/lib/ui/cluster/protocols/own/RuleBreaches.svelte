@@ -13,9 +13,15 @@
   {#if breaches.length > 0 || conflict !== ''}
     <ul class="stack tight wash-fail">
       {#each breaches as { seat, sentence, rule } (seat.id)}
-        <li><strong><Text value={sentence} /></strong> <span><Text value={rule} /></span></li>
+        <li>
+          <strong><Text value={sentence} /></strong> <span><Text value={rule} /></span>
+        </li>
       {/each}
-      {#if conflict !== ''}<li><strong><Text value={conflict} /></strong></li>{/if}
+      {#if conflict !== ''}
+        <li>
+          <strong><Text value={conflict} /></strong>
+        </li>
+      {/if}
       <li>
         <span>Each replica checks only its own messages. Nobody is blamed on another’s word.</span>
       </li>

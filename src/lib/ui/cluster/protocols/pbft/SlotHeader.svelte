@@ -44,9 +44,11 @@
   </div>
   <span class="view number" style:background={colour}><Text value="view {slot.view}" /></span>
   <span class="mono what">
-    {#if slot.missing}<Text value="commands not here yet" />{:else}<Text
-        value={batchText(slot.batch) || (slot.digest ? 'null request' : 'not known yet')}
-      />{/if}
+    {#if slot.missing}
+      <Text value="commands not here yet" />
+    {:else}
+      <Text value={batchText(slot.batch) || (slot.digest ? 'null request' : 'not known yet')} />
+    {/if}
   </span>
   <span class="witness row tight">
     <label for="{id}-witness">as</label>

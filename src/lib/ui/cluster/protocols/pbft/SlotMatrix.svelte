@@ -58,9 +58,9 @@
           <li><VoteMark {mark} letters="P" {colour} /><Text value={voteStateLabels[mark]} /></li>
         {/each}
       </ul>
-      {#if slot.digest}<span>
-          <Text value="digest" /> <code translate="no">{slot.digest}</code>
-        </span>{/if}
+      {#if slot.digest}
+        <span><Text value="digest" /> <code translate="no">{slot.digest}</code></span>
+      {/if}
     </div>
   </section>
 {:else if forgotten > 0}

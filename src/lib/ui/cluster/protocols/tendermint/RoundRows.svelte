@@ -23,11 +23,16 @@
             {proposal.validRound === null
               ? 'as a new value'
               : `with a proof from round ${proposal.validRound}`}
-          {:else}No proposal from {proposer}{outcome === 'open' ? ' yet' : ''}{/if}
+          {:else}
+            No proposal from {proposer}{outcome === 'open' ? ' yet' : ''}
+          {/if}
         </span>
         <span class={['outcome', { decided: outcome === 'decided' }]}>
-          {#if outcome === 'decided'}decided
-          {:else}{precommits} of {quorum} precommits{/if}
+          {#if outcome === 'decided'}
+            decided
+          {:else}
+            {precommits} of {quorum} precommits
+          {/if}
         </span>
       </div>
     </th>

@@ -44,12 +44,13 @@
               <th scope="colgroup" colspan="2">
                 <div class="replica">
                   <strong class="row wrap"><LockIcon lock={locked} />{seat.name}</strong>
-                  {#if decided}<span class="decided">decided {decided.value.name}</span>
+                  {#if decided}
+                    <span class="decided">decided {decided.value.name}</span>
                   {:else}
                     <span>{locked ? `locked on ${locked.value.name}` : 'not locked'}</span>
-                    {#if valid && valid.value !== locked?.value}<span>
-                        would propose {valid.value.name}
-                      </span>{/if}
+                    {#if valid && valid.value !== locked?.value}
+                      <span>would propose {valid.value.name}</span>
+                    {/if}
                   {/if}
                   {#if locked}<span class="unseen">lock of round {locked.round}</span>{/if}
                 </div>
@@ -70,10 +71,12 @@
       <li>1st vote: prevote; 2nd: precommit</li>
       <li><VoteChip vote="nil" /> <Text value="a vote for nothing" /></li>
       {#each values as value, i (i)}
-        {#if isNarrow || value.name === value.letter}<li>
+        {#if isNarrow || value.name === value.letter}
+          <li>
             <VoteChip vote={value} {isNarrow} />
             <code translate="no">{value.text}</code>
-          </li>{/if}
+          </li>
+        {/if}
       {/each}
     </ul>
   </section>

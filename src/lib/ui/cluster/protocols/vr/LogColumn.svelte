@@ -15,9 +15,11 @@
   const last = $derived(log.tail.at(-1)?.index ?? log.op);
 </script>
 
-{#if first > 1 || log.op === 0}<p>
+{#if first > 1 || log.op === 0}
+  <p>
     <Text value={log.op === 0 ? 'empty' : `1 to ${first - 1} …`} />
-  </p>{/if}
+  </p>
+{/if}
 <ol>
   {#each log.tail as entry, i (i)}
     {const isCommitted = $derived(entry.index <= log.commit)}
@@ -32,7 +34,9 @@
     </li>
   {/each}
 </ol>
-{#if last < log.op}<p><Text value="… to {log.op}" /></p>{/if}
+{#if last < log.op}
+  <p><Text value="… to {log.op}" /></p>
+{/if}
 
 <style>
   p {

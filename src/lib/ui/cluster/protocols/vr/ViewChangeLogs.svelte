@@ -20,9 +20,11 @@
 
 {#snippet answer(column: CandidateLog, isYes: boolean | null, value: string)}
   <td class={['answer', { wins: column.wins, yes: isYes }]}>
-    {#if isYes !== null}<Text
-        value="{isYes ? '✓ yes' : '✗ no'}: {value}"
-      />{:else if column.log}<Text value="already out" />{/if}
+    {#if isYes !== null}
+      <Text value="{isYes ? '✓ yes' : '✗ no'}: {value}" />
+    {:else if column.log}
+      <Text value="already out" />
+    {/if}
   </td>
 {/snippet}
 
@@ -49,7 +51,9 @@
                 <b class="label" style:background={eraColour(log.lastNormal, 0)}>
                   view {log.lastNormal}
                 </b>
-              {:else}{absence}{/if}
+              {:else}
+                {absence}
+              {/if}
             </td>
           {/each}
         </tr>

@@ -26,8 +26,9 @@
       <tr>
         <th scope="row">{name}</th>
         <td class="phase">
-          {#each phases as one, i (one)}<span class={['step', { reached: i <= reached }]}
-            ></span>{/each}
+          {#each phases as one, i (one)}
+            <span class={['step', { reached: i <= reached }]}></span>
+          {/each}
           {reached < 0 ? condition : phase}
         </td>
         <td>{@render epoch(summary.term)}</td>

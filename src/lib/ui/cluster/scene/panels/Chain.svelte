@@ -9,8 +9,12 @@
 
 <div class="chain">
   {#each chain.blocks as { label, cell, link }, i (i)}
-    {#if i > 0}<b class="link"><Text value={link} /></b>{/if}
-    <div class="block"><small><Text value={label} /></small><Cell {cell} /></div>
+    {#if i > 0}
+      <b class="link"><Text value={link} /></b>
+    {/if}
+    <div class="block">
+      <small><Text value={label} /></small><Cell {cell} />
+    </div>
   {/each}
 </div>
 

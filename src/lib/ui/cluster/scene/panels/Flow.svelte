@@ -78,12 +78,19 @@
       />
       {#if silence}<Silence {silence} {isAcross} />{/if}
     </div>
-    {#if isSummary}<b class="rule"><Text value={rule} /></b>{/if}
+    {#if isSummary}
+      <b class="rule"><Text value={rule} /></b>
+    {/if}
   {/each}
   {#each flow.rows as { label, cells }, i (i)}
     <span class="label state"><Text value={label.replace(': ', ':\n')} /></span>
     {#if flow.hasClient}<span></span>{/if}
-    {#each isAcross ? cells.map( (cell) => ({ cell, span: 1 }) ) : mergeEqualCells(cells) as { cell, span }, k (k)}
+    {#each
+      isAcross ? cells.map((cell) => ({ cell, span: 1 })) : mergeEqualCells(cells) as {
+        cell,
+        span,
+      }, k (k)
+    }
       <span class="state" style:grid-column="span {span}">
         {#if cell}<Cell {cell} />{/if}
       </span>

@@ -19,22 +19,32 @@
   const key = $derived('key' in panel ? (panel.key ?? []) : []);
 </script>
 
-{#if title}<b class="heading"><Text value={title} /></b>{/if}
-{#if panel.type === 'table'}<SeatTable table={panel} {context} />
-{:else if panel.type === 'tally'}<Tally tally={withShortNames(panel, context.scene)} />
-{:else if panel.type === 'timeline'}<Timeline timeline={panel} />
-{:else if panel.type === 'flow'}<Flow flow={panel} {context} />
-{:else if panel.type === 'chain'}<Chain chain={panel} />
-{:else if panel.type === 'bars'}<Bars chart={panel} />
+{#if title}
+  <b class="heading"><Text value={title} /></b>
+{/if}
+{#if panel.type === 'table'}
+  <SeatTable table={panel} {context} />
+{:else if panel.type === 'tally'}
+  <Tally tally={withShortNames(panel, context.scene)} />
+{:else if panel.type === 'timeline'}
+  <Timeline timeline={panel} />
+{:else if panel.type === 'flow'}
+  <Flow flow={panel} {context} />
+{:else if panel.type === 'chain'}
+  <Chain chain={panel} />
+{:else if panel.type === 'bars'}
+  <Bars chart={panel} />
 {:else}
   {const { Drawing } = $derived(featurePanelUiOf(panel, context.featureUis))}
   <Drawing {panel} {context} />
 {/if}
 {#if key.length > 0}
   <PanelLegend entries={key}>
-    {#snippet sample(cell)}<span class="sample">
+    {#snippet sample(cell)}
+      <span class="sample">
         <Cell cell={{ ...cell, text: '' }} />
-      </span>{/snippet}
+      </span>
+    {/snippet}
   </PanelLegend>
 {/if}
 

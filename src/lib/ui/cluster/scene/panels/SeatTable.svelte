@@ -62,14 +62,15 @@
 <div
   class={['table', { lines: !isByColumn }]}
   style:--head="{nameWidthMax + 1}em"
-  style:grid-template-columns={isByColumn
-    ? `auto ${trackSizes}`
-    : `auto repeat(${Math.max(1, rows.length)}, 1fr) auto`}
+  style:grid-template-columns={
+    isByColumn ? `auto ${trackSizes}` : `auto repeat(${Math.max(1, rows.length)}, 1fr) auto`
+  }
   style:grid-template-rows={isByColumn ? undefined : `auto ${trackSizes}`}
 >
   {#each rows as { label, isConflict }, r (r)}
-    {#if isConflict}<span class="conflict" style={area(r + 2, `1 / ${tracks.length + 2}`)}
-      ></span>{/if}
+    {#if isConflict}
+      <span class="conflict" style={area(r + 2, `1 / ${tracks.length + 2}`)}></span>
+    {/if}
     <span
       class="label"
       style={area(r + 2, 1)}
@@ -87,9 +88,11 @@
         <span class={['who', { fault: seat.liar || isStopped }]}>
           {#if icon}<Icon name={icon} />{/if}<SceneSeatName {seat} />
         </span>
-        {#if hasStatuses}<small>
+        {#if hasStatuses}
+          <small>
             <Text value={sceneSeatStatusText(seat, ownSeatId())} />
-          </small>{/if}
+          </small>
+        {/if}
       </div>
       {#each rows as row, r (r)}
         {const cell = $derived(row.cells[place])}
@@ -101,7 +104,9 @@
             {/if}
           {/if}
         </div>
-      {:else}<div class="place none" style={area(2, t + 2)}></div>{/each}
+      {:else}
+        <div class="place none" style={area(2, t + 2)}></div>
+      {/each}
       {#if hasFacts && seat.facts.length > 0}
         <div class="facts" style={area(Math.max(1, rows.length) + 2, t + 2)}>
           {#each seat.facts as cell, i (i)}<Cell {cell} isSaid={isByColumn} />{/each}

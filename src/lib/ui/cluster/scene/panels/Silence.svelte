@@ -25,7 +25,9 @@
           <Text value="{isAcross ? 'timer ' : ''}{seconds(timer.ms)}" />
         </span>
         {#if timer.isTimeout}<b>timeout</b>{/if}
-      {:else if place === silence.crashed}<Cell cell={{ text: 'crash', state: 'fault' }} />{/if}
+      {:else if place === silence.crashed}
+        <Cell cell={{ text: 'crash', state: 'fault' }} />
+      {/if}
     </div>
   {/each}
 </div>

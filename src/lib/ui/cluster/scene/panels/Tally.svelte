@@ -11,7 +11,9 @@
 
 {#each tally.rows as { label, cells, quorum }, r (r)}
   <div class="counted">
-    {#if label}<b><Text value={label} /></b>{/if}
+    {#if label}
+      <b><Text value={label} /></b>
+    {/if}
     <div class="cells" style:grid-template-columns="repeat({columns}, minmax(0, 1fr))">
       {#each cells as cell, i (i)}<Cell {cell} />{/each}
       {#if quorum}

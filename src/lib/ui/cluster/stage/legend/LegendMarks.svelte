@@ -24,7 +24,8 @@
   {#each terms.dotLegend as dot (dot.meaning)}
     <li>
       <svg viewBox="-12 -12 24 24" class="dot {dot.shape}" aria-hidden="true">
-        {#if dot.heavy}<rect
+        {#if dot.heavy}
+          <rect
             x="-8"
             y="-6.4"
             width="16"
@@ -32,10 +33,9 @@
             rx="2.5"
             fill={eraColour(3, terms.firstEra)}
           />
-        {:else}<circle
-            r={dot.shape === 'request' ? 5 : 7}
-            fill={eraColour(3, terms.firstEra)}
-          />{/if}
+        {:else}
+          <circle r={dot.shape === 'request' ? 5 : 7} fill={eraColour(3, terms.firstEra)} />
+        {/if}
         {#if dot.shape === 'granted'}<path d="M-3.5 0H3.5M0-3.5V3.5" />{/if}
         {#if dot.shape === 'refused'}<path d="M-3.5 0H3.5" />{/if}
       </svg>
@@ -44,13 +44,15 @@
   {/each}
   <li>
     <svg viewBox="0 0 48 24" aria-hidden="true">
-      <path class="cut" d="M2 12H46" /><g transform="translate(24 12)"><CutMark /></g>
+      <path class="cut" d="M2 12H46" />
+      <g transform="translate(24 12)"><CutMark /></g>
     </svg>
     <Text value="Link cut both ways" />
   </li>
   <li>
     <svg viewBox="0 0 48 24" aria-hidden="true">
-      <path class="cut" d="M2 12H46" /><g transform="translate(28 12)"><CutMark isOneWay /></g>
+      <path class="cut" d="M2 12H46" />
+      <g transform="translate(28 12)"><CutMark isOneWay /></g>
     </svg>
     <Text value="Link cut in this direction only" />
   </li>
@@ -59,15 +61,16 @@
     Link with delay or loss
   </li>
   <li>
-    <span class="sample"><span class="zigzag"><Zigzag isHorizontal /></span></span><Text
-      value="Partition: no message gets across"
-    />
+    <span class="sample">
+      <span class="zigzag"><Zigzag isHorizontal /></span>
+    </span><Text value="Partition: no message gets across" />
   </li>
   <li>
     <span class="sample"><Badge symbol="compared" tone="fail" /></span>
     <Text value="Replicas compared what a liar had told them. Its cards show who was told what" />
   </li>
-  {#if !isUnordered}<li>
+  {#if !isUnordered}
+    <li>
       {@render entry(instances?.values[1], 'solid')}
       <span>
         <span class="word"><Text value={terms.committedWord} /></span>, as this replica reports
@@ -79,16 +82,17 @@
     </li>
     <li>
       <span class="terms">
-        {#each { length: eraColours } as _, i (i)}<i
-            style:background={eraColour(terms.firstEra + i, terms.firstEra)}
-          >
+        {#each { length: eraColours } as _, i (i)}
+          <i style:background={eraColour(terms.firstEra + i, terms.firstEra)}>
             <Text value={terms.firstEra + i} />
-          </i>{/each}
+          </i>
+        {/each}
       </span>
       <span>
         <span class="word"><Text value={terms.eras} /></span>; the colours repeat after six
       </span>
-    </li>{/if}
+    </li>
+  {/if}
 </ul>
 
 <style>

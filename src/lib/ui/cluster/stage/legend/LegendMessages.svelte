@@ -13,8 +13,12 @@
     <h3>Messages</h3>
     <dl>
       {#each terms.letters as { letters, name, meaning } (letters)}
-        <dt><b style:background={eraColour(3, terms.firstEra)}><Text value={letters} /></b></dt>
-        <dd><strong><Text value={name} /></strong><Text value=": {meaning}" /></dd>
+        <dt>
+          <b style:background={eraColour(3, terms.firstEra)}><Text value={letters} /></b>
+        </dt>
+        <dd>
+          <strong><Text value={name} /></strong><Text value=": {meaning}" />
+        </dd>
       {/each}
     </dl>
   </section>

@@ -16,9 +16,11 @@
   const room = getRoomProtocol();
 </script>
 
-{#if versions.length > 1}<b class="tone-unknown">
+{#if versions.length > 1}
+  <b class="tone-unknown">
     <Text value="{versions.length} versions" />
-  </b>{/if}
+  </b>
+{/if}
 {#each versions as { batch }, i (i)}
   {const value = $derived(values[i])}
   <p>
@@ -30,7 +32,9 @@
     <span>
       {#if batch.command}
         <code translate="no">{typedCommandText(batch.command)}</code>
-        {#if batch.more}<span class="soft"><Text value={andMoreSuffix(batch)} /></span>{/if}
+        {#if batch.more}
+          <span class="soft"><Text value={andMoreSuffix(batch)} /></span>
+        {/if}
       {:else}
         <span class="soft"><Text value={batch.label || room.screen.terms.noop} /></span>
       {/if}

@@ -48,9 +48,11 @@
     onclick={() => show(cell.entry)}
   >
     <b class="number" translate="no">{terms.eraLabel(cell.entry.term)}</b>
-    {#if value}<span class="value" translate="no" style:background={value.colour}>
+    {#if value}
+      <span class="value" translate="no" style:background={value.colour}>
         {value.name}
-      </span>{/if}
+      </span>
+    {/if}
     <span class="unseen">
       <Text value={cell.committed ? terms.committedWord : `not ${terms.committedWord}`} />
     </span>

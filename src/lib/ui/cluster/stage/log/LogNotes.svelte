@@ -26,9 +26,9 @@
 {/if}
 {#if hasNoop || twice}
   <p class="small soft">
-    {#if hasNoop}<Explained
-        text="The {room.screen.terms.noop} is an entry without a command."
-      />{/if}
+    {#if hasNoop}
+      <Explained text="The {room.screen.terms.noop} is an entry without a command." />
+    {/if}
     {#if twice}
       {const about = $derived(`“${twice}” stands here more than once`)}
       <Text value="{about}." />

@@ -33,7 +33,9 @@
       <Text value="× {count}" />
     </li>
   {/each}
-  {#if kinds.length > shownMax}<li><Text value="+{kinds.length - shownMax}" /></li>{/if}
+  {#if kinds.length > shownMax}
+    <li><Text value="+{kinds.length - shownMax}" /></li>
+  {/if}
 </ul>
 
 <style>

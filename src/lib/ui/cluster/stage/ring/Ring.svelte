@@ -241,15 +241,16 @@
         />
       {/if}
     {/each}
-    {#if ring.hasLegend}<FaceLegend
-        faces={[...ring.faces.bySeat.values()]}
-        bottom={ring.captionHeight}
-      />{/if}
-    {#if lie}<LieCaption
+    {#if ring.hasLegend}
+      <FaceLegend faces={[...ring.faces.bySeat.values()]} bottom={ring.captionHeight} />
+    {/if}
+    {#if lie}
+      <LieCaption
         text={lieCaptionOf(lie, nameOf)}
         of={lie.liar ? 'lie' : 'fork'}
         onClose={onCloseLie}
-      />{/if}
+      />
+    {/if}
     {#if ring.youTag && !isWall}
       <div class="you" style={boxStyle(ring.youTag)} aria-hidden="true">
         <NameTag text="you" isMine />
@@ -293,7 +294,9 @@
       {/key}
     {/if}
   {/if}
-  {#if cuts}<p class="unseen"><Text value="{cuts}." /></p>{/if}
+  {#if cuts}
+    <p class="unseen"><Text value="{cuts}." /></p>
+  {/if}
 </div>
 
 <style>

@@ -12,7 +12,8 @@
 <svg aria-hidden="true">
   <path class="line" d="M{from.x} {from.y}L{to.x} {to.y}" />
   <g transform="translate({x} {y}) scale({mark.box.width / 24})">
-    <circle r="12" /><path d={symbolPaths.unequal} />
+    <circle r="12" />
+    <path d={symbolPaths.unequal} />
   </g>
 </svg>
 

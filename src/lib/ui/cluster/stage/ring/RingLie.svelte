@@ -46,10 +46,9 @@
       {#each layout.marks as { box, between }, i (i)}
         <g class="compared">
           {#each between as place, j (j)}
-            {#if distanceBetween(centreOf(box), place) > reach + 2 * stage.font}{@render arrow(
-                centreOf(box),
-                place,
-              )}{/if}
+            {#if distanceBetween(centreOf(box), place) > reach + 2 * stage.font}
+              {@render arrow(centreOf(box), place)}
+            {/if}
           {/each}
         </g>
       {/each}
@@ -78,16 +77,20 @@
           {:else}
             <b class="ellipsis"><Text value={text} /></b>
           {/if}
-          {#if layout.showsSignature}<span class="signature ellipsis">
+          {#if layout.showsSignature}
+            <span class="signature ellipsis">
               <Text value={signature} />
-            </span>{/if}
+            </span>
+          {/if}
         </div>
       {/if}
     {/each}
     {#each layout.marks as { box, text }, i (i)}
       <div class="mark" style={boxStyle(box)}>
         <Badge symbol="compared" tone="fail" />
-        {#if text}<b class="ellipsis"><Text value={text} /></b>{/if}
+        {#if text}
+          <b class="ellipsis"><Text value={text} /></b>
+        {/if}
       </div>
     {/each}
   </div>

@@ -56,23 +56,27 @@
         </span>
         <span class="small outcome">
           <Text value={outcome(command)} />
-          {#if command.state === 'waiting'}<WhyButton
-              about="“{command.text}” has no answer yet"
-              why={whyWaiting}
-            />{/if}
+          {#if command.state === 'waiting'}
+            <WhyButton about="“{command.text}” has no answer yet" why={whyWaiting} />
+          {/if}
         </span>
         <span class="small soft number where">
-          {#if command.isOfEarlierCluster}<Text value="an earlier cluster" />
-          {:else if command.index !== null}<Text
-              value={room.screen.terms.positionText(command.index)}
-            />{/if}
-          {#if command.latencyMs !== null}<b>
+          {#if command.isOfEarlierCluster}
+            <Text value="an earlier cluster" />
+          {:else if command.index !== null}
+            <Text value={room.screen.terms.positionText(command.index)} />
+          {/if}
+          {#if command.latencyMs !== null}
+            <b>
               <Text value={formatLatency(command.latencyMs)} />
-            </b>{/if}
+            </b>
+          {/if}
         </span>
-        {#if command.served !== ''}<span class="small soft served">
+        {#if command.served !== ''}
+          <span class="small soft served">
             <Explained text={command.served} />
-          </span>{/if}
+          </span>
+        {/if}
       </li>
     {/each}
   </ol>

@@ -23,7 +23,9 @@
       onclick={() => onPress(word)}
     >
       {word}
-      {#if word === present}<span class="mark"><Icon name="check" size={12} /></span>{/if}
+      {#if word === present}
+        <span class="mark"><Icon name="check" size={12} /></span>
+      {/if}
     </button>
   {/each}
 </fieldset>

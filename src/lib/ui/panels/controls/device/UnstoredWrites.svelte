@@ -32,7 +32,9 @@
       {/each}
     </g>
   </svg>
-  <p><strong><Text value={sentences[0]} /></strong> <Text value={sentences[1]} /></p>
+  <p>
+    <strong><Text value={sentences[0]} /></strong> <Text value={sentences[1]} />
+  </p>
 </div>
 
 <style>

@@ -127,8 +127,11 @@
       title={label}
       onclick={() => onChange(path, isOmitted ? null : { type: 'omit', path })}
     >
-      {#if content.type === 'group' || isOmitted}<Text value={label} />
-      {:else}<Icon name="close" size={14} />{/if}
+      {#if content.type === 'group' || isOmitted}
+        <Text value={label} />
+      {:else}
+        <Icon name="close" size={14} />
+      {/if}
     </button>
   {/if}
 </span>

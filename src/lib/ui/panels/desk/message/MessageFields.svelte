@@ -56,8 +56,11 @@
       <p class="columns">
         <span class="soft" translate="no">{lunchKey}</span>
         <span>
-          {#if command}<FieldValue content={command} {reader} isBrief />
-          {:else}<LieValue version={batchLabelOf({})} />{/if}
+          {#if command}
+            <FieldValue content={command} {reader} isBrief />
+          {:else}
+            <LieValue version={batchLabelOf({})} />
+          {/if}
         </span>
         <WordInput label="Your word" {path} change={changeAt(edit.draft, path)} {onChange} />
       </p>

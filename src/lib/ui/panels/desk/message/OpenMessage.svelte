@@ -168,11 +168,13 @@
       {opened}
       {reader}
       fields={isFolded ? [] : fields}
-      title={direction === 'in'
-        ? `${nameOf(sender)}’s`
-        : row.state === 'edited'
-          ? 'As you sent it'
-          : 'Your replica’s'}
+      title={
+        direction === 'in'
+          ? `${nameOf(sender)}’s`
+          : row.state === 'edited'
+            ? 'As you sent it'
+            : 'Your replica’s'
+      }
       edit={preview && { editor, draft, preview, wordPath, members: [self, ...view.peers] }}
       onChange={(path, change) => (draft = withChange(draft, path, change))}
     />

@@ -32,13 +32,22 @@
       <span class="soft">(each receiver’s own claim)</span>
     </p>
     <ul class="stack tight">
-      {#each reactions as reaction ([reaction.version.text, reaction.verdict, reaction.text, ...reaction.to].join())}
+      {#each
+        reactions as reaction ([
+          reaction.version.text,
+          reaction.verdict,
+          reaction.text,
+          ...reaction.to,
+        ].join())
+      }
         {const { label, tone } = $derived(verdicts[reaction.verdict])}
         <li>
           <strong translate="no">{reaction.to.map(nameOf).join(', ')}:</strong>
           <strong class={tone}><Text value={label} /></strong>
           <LieValue version={reaction.version} /><Text value=". {reaction.text}" />
-          {#if reaction.rule}<span class="soft"><Text value="Rule {reaction.rule}." /></span>{/if}
+          {#if reaction.rule}
+            <span class="soft"><Text value="Rule {reaction.rule}." /></span>
+          {/if}
           <RefusalWhy outcome={reaction} />
         </li>
       {/each}

@@ -63,12 +63,9 @@
           <Text value="{titles[version]}{label.isVerbatim ? `, “${label.text}”,` : ''} goes to" />
         </legend>
         {@render box(version, peers, 'all', 'all')}
-        {#each peers as peer (peer)}{@render box(
-            version,
-            [peer],
-            nameOf(peer),
-            nameOf(peer),
-          )}{/each}
+        {#each peers as peer (peer)}
+          {@render box(version, [peer], nameOf(peer), nameOf(peer))}
+        {/each}
       </fieldset>
     {/if}
   {/each}

@@ -23,5 +23,6 @@
   class={{ changed: change?.type === 'word' }}
   value={change?.type === 'word' ? change.value : ''}
   oninput={({ currentTarget: { value } }) =>
-    onChange(path, value.trim() === '' ? null : { type: 'word', path, value })}
+    onChange(path, value.trim() === '' ? null : { type: 'word', path, value })
+  }
 />

@@ -45,11 +45,13 @@
   {#await timelines}
     <progress value={cluster.progress ?? 0} aria-label="Simulating"></progress>
   {:then both}
-    {#if !isAsked}<p>
+    {#if !isAsked}
+      <p>
         <button class="primary" type="button" onclick={() => (isAsked = true)}>
           What decided it?
         </button>
-      </p>{/if}
+      </p>
+    {/if}
     <div class="sides">
       {#each both as timeline, i (i)}
         {const { number } = $derived(i === 0 ? own : other)}
@@ -61,13 +63,15 @@
           <div>
             <DecisionTable {seats} rowsMax={8} label="{room.screen.terms.logs}, ending {number}" />
           </div>
-          {#if isAsked}<DecisiveEventSearch
+          {#if isAsked}
+            <DecisiveEventSearch
               {cluster}
               branch={number}
               {timeline}
               other={both[1 - i] ?? null}
               {onClose}
-            />{/if}
+            />
+          {/if}
           <h3>Since they parted</h3>
           <ol class="small">
             {#each lines as { id, text, tone } (id)}

@@ -39,9 +39,9 @@
     Each tested future ends the faults, and lets another replica act first. This is a test, not a
     proof.
   </p>
-  {#if at !== null}<button class="primary" type="button" onclick={() => show(at)}>
-      Show that event
-    </button>{/if}
+  {#if at !== null}
+    <button class="primary" type="button" onclick={() => show(at)}>Show that event</button>
+  {/if}
 {:else}
   <p class="soft">The simulator plays other futures from earlier moments.</p>
   <progress value={cluster.progress ?? 0} aria-label="Searching"></progress>

@@ -39,7 +39,9 @@
           </b>
         {/if}
       </p>
-      {#if apart}<p class="apart"><Text value={apart} /></p>{/if}
+      {#if apart}
+        <p class="apart"><Text value={apart} /></p>
+      {/if}
     </li>
   {/each}
 </ul>

@@ -40,10 +40,11 @@
   <main>
     {@render notes()}
     <div class={['picture', { drawn: lie }]}>
-      {#if lie}<LiePicture {lie} names={lieNames} />{:else}<Ring
-          picture={view}
-          wording={plainWordingOf(view)}
-        />{/if}
+      {#if lie}
+        <LiePicture {lie} names={lieNames} />
+      {:else}
+        <Ring picture={view} wording={plainWordingOf(view)} />
+      {/if}
     </div>
     <section aria-label="Your part">
       {#if role && role.secondsLeft !== null && trial?.deal}

@@ -56,10 +56,11 @@
       {const before = $derived(honest[i - 1]?.says ?? null)}
       <li>
         <p><span class="unseen">Was told</span> <WordChip word={wordOfLie(lie, told)} /></p>
-        {#if says !== null && says !== told}<span class="outvoted soft">outvoted</span>{:else}<Icon
-            name="down"
-            size="1.1em"
-          />{/if}
+        {#if says !== null && says !== told}
+          <span class="outvoted soft">outvoted</span>
+        {:else}
+          <Icon name="down" size="1.1em" />
+        {/if}
         <div class="copy">
           <ReplicaSign
             radius="var(--radius-copy)"

@@ -63,7 +63,9 @@
   </div>
   <div class={['qr', { faded: problem !== '' || isDone, useless: problem !== '' }]}>
     <div><QrCode text={url} label="QR code of {url}" /></div>
-    {#if isDone}<span class="done"><Icon name="check" size={72} /></span>{/if}
+    {#if isDone}
+      <span class="done"><Icon name="check" size={72} /></span>
+    {/if}
   </div>
   <CopyField text={url} label="Invite link" />
   {#if site && site.choices.length > 1}<AddressPicker {site} />{/if}

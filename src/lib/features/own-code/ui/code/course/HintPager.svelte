@@ -33,7 +33,9 @@
 
 <div class="row tight">
   <p class="small" role="status">
-    {#if hint}<strong><Text value="{hint.title}." /></strong> <TextWithCode text={hint.text} />{/if}
+    {#if hint}
+      <strong><Text value="{hint.title}." /></strong> <TextWithCode text={hint.text} />
+    {/if}
   </p>
   {@render turn(-1, 'Previous hint')}
   {@render turn(1, 'Next hint')}

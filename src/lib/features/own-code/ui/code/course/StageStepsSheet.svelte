@@ -48,9 +48,11 @@
       </button>
       <p class="small soft">
         <Text
-          value={hasAll
-            ? 'Your file has these steps already.'
-            : 'They become comments in your functions, in place of earlier steps. Your code stays as it is.'}
+          value={
+            hasAll
+              ? 'Your file has these steps already.'
+              : 'They become comments in your functions, in place of earlier steps. Your code stays as it is.'
+          }
         />
       </p>
     </div>

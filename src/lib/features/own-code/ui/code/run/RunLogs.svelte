@@ -25,7 +25,9 @@
       <thead>
         <tr>
           <th scope="row">Index</th>
-          {#each columns as index, k (k)}<th scope="col"><Text value={index ?? '…'} /></th>{/each}
+          {#each columns as index, k (k)}
+            <th scope="col"><Text value={index ?? '…'} /></th>
+          {/each}
         </tr>
       </thead>
       <tbody>

@@ -131,7 +131,9 @@
     </span>
   {/each}
 </div>
-{#if crowded}<div class="roles small"><Text value={describeRoles(frame)} /></div>{/if}
+{#if crowded}
+  <div class="roles small"><Text value={describeRoles(frame)} /></div>
+{/if}
 
 <style>
   .ring {

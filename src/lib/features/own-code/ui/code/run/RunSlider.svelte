@@ -17,7 +17,9 @@
   {#each rows as spans, i (i)}
     <div class="terms">
       {#each spans as { term, leads, length }, k (k)}
-        <span style:flex={length} style:background={leads ? 'var(--ink)' : eraColour(term, 1)}
+        <span
+          style:flex={length}
+          style:background={leads ? 'var(--ink)' : eraColour(term, 1)}
         ></span>
       {/each}
     </div>

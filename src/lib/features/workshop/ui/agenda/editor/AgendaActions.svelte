@@ -31,7 +31,9 @@
 
 <section class="surface stack" aria-label="Use it">
   <h2>Use it</h2>
-  {#if disabled}<p class="small soft"><Text value={problem} /></p>{/if}
+  {#if disabled}
+    <p class="small soft"><Text value={problem} /></p>
+  {/if}
   <button class="primary" type="button" {disabled} onclick={() => startRoomWithAgenda(opened)}>
     <Icon name="groups" />Start a room with it
   </button>
@@ -61,7 +63,9 @@
       is no exam.
     </p>
     {@render link(forStudents, 'Link for students')}
-    {#if forStudents}<p><a href={forStudents} target="_blank">Try it in a new tab</a></p>{/if}
+    {#if forStudents}
+      <p><a href={forStudents} target="_blank">Try it in a new tab</a></p>
+    {/if}
     <h3>For yourself or a colleague</h3>
     <p class="soft">This link also has your private notes.</p>
     {@render link(agendaLink(agenda), 'Link with notes')}

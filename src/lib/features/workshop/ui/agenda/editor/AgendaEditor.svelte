@@ -85,7 +85,8 @@
         type="button"
         {disabled}
         onclick={() =>
-          write({ type: 'question', text: '', answers: ['', ''], right: null, why: '' })}
+          write({ type: 'question', text: '', answers: ['', ''], right: null, why: '' })
+        }
       >
         Add a question
       </button>

@@ -44,7 +44,8 @@
         editAgendaCopy({
           agenda: { version: agendaVersion, title: '', items: [] },
           isForeign: false,
-        })}
+        })
+      }
     >
       New agenda
     </button>
@@ -55,7 +56,8 @@
           editAgendaCopy({
             agenda: { ...agenda, title: `My workshop of ${minutes} minutes` },
             isForeign: false,
-          })}
+          })
+        }
       >
         <Text value="Begin with the workshop of {minutes} minutes" />
       </button>
@@ -101,7 +103,9 @@
         </li>
       {/each}
       {#each problems as problem, i (i)}
-        <li class="listed"><p class="soft"><Text value={problem} /></p></li>
+        <li class="listed">
+          <p class="soft"><Text value={problem} /></p>
+        </li>
       {/each}
     </ul>
   </section>

@@ -49,9 +49,11 @@
           <li class="with-button">
             <div>
               <strong><Text value={itemTitleOf(item)} /></strong>
-              {#if times > 0}<span class="small tone-ok">
+              {#if times > 0}
+                <span class="small tone-ok">
                   <Text value={times > 1 ? `✓ added ${times} times` : '✓ added'} />
-                </span>{/if}
+                </span>
+              {/if}
               <ItemDetails {info} minutes={itemMinutesOf(item)} />
             </div>
             <button

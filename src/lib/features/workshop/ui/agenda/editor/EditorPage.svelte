@@ -33,8 +33,10 @@
   <Page
     title={problem ? 'This agenda cannot be opened' : 'This browser has no such agenda'}
     section="learn"
-    lead={problem ??
-      'This address works only in the browser that made the agenda. To pass an agenda on, use its link or its file.'}
+    lead={
+      problem ??
+      'This address works only in the browser that made the agenda. To pass an agenda on, use its link or its file.'
+    }
   >
     <p><a class="button" href="#/agendas">Your agendas</a></p>
   </Page>

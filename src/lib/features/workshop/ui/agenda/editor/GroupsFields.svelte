@@ -60,6 +60,8 @@
     For a further instruction, add groups again. People then stay together, and their faults end.
   </p>
 {/if}
-{#if replacement}<p class="small soft">
+{#if replacement}
+  <p class="small soft">
     <Text value="A person who is alone plays “{replacement.title}” instead." />
-  </p>{/if}
+  </p>
+{/if}

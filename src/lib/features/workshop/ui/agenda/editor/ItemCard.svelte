@@ -114,12 +114,16 @@
       </button>
     </div>
   </div>
-  {#if info}<div><ItemDetails {info} /></div>{/if}
+  {#if info}
+    <div><ItemDetails {info} /></div>
+  {/if}
   <ItemProblem {item} />
-  {#if warning !== ''}<p class="row small tone-unknown">
-      <Icon name="warning" size={16} /><Text value={warning} />
-    </p>{/if}
-  {#if fault !== '' && !isOpen}<p class="small tone-fail"><Text value={fault} /></p>{/if}
+  {#if warning !== ''}
+    <p class="row small tone-unknown"><Icon name="warning" size={16} /><Text value={warning} /></p>
+  {/if}
+  {#if fault !== '' && !isOpen}
+    <p class="small tone-fail"><Text value={fault} /></p>
+  {/if}
   {#if isOpen}
     {#if item.type === 'question'}
       <QuestionFields {item} onChange={change} />

@@ -72,7 +72,9 @@
         <p class="question" dir="auto"><Text value={item.instruction} /></p>
       {/if}
       {#each handoutQuestions(item, hasAnswers) as { text, answers, right, why }, i (i)}
-        {#if item.type !== 'question'}<p class="question"><Text value={text} /></p>{/if}
+        {#if item.type !== 'question'}
+          <p class="question"><Text value={text} /></p>
+        {/if}
         <ul>
           {#each answers as answer, place (place)}
             <li class={{ right: place === right }}>
@@ -82,7 +84,9 @@
             </li>
           {/each}
         </ul>
-        {#if why !== ''}<p dir="auto"><Text value={why} /></p>{/if}
+        {#if why !== ''}
+          <p dir="auto"><Text value={why} /></p>
+        {/if}
       {/each}
       {#if hasAnswers && lesson}
         {#if lesson.notes.caveat}
@@ -106,10 +110,12 @@
       {:else if info && !hasAnswers}
         <p class="lines small soft">What happened?</p>
       {/if}
-      {#if hasAnswers && item.note}<p>
+      {#if hasAnswers && item.note}
+        <p>
           <strong>Your note:</strong>
           <bdi class="private" dir="auto"><Text value={item.note} /></bdi>
-        </p>{/if}
+        </p>
+      {/if}
     </section>
   {/each}
 </PrintLayout>

@@ -29,7 +29,9 @@
 </script>
 
 <Page title="An agenda from a link" section="learn" onForgotten={() => homework.forget()}>
-  {#snippet heading()}<h1 dir="auto"><Text value={agendaTitle(agenda)} /></h1>{/snippet}
+  {#snippet heading()}
+    <h1 dir="auto"><Text value={agendaTitle(agenda)} /></h1>
+  {/snippet}
   <div class="linked stack loose">
     <ForeignAgendaNote />
     <p>
@@ -46,11 +48,13 @@
       <button class="primary" type="button" onclick={() => homework.change({ isOpen: true })}>
         <Text value={label} />
       </button>
-      {#if isBegun}<ConfirmButton
+      {#if isBegun}
+        <ConfirmButton
           label="Begin again"
           confirm="Forget my answers"
           onConfirm={() => homework.restart()}
-        />{/if}
+        />
+      {/if}
       <button type="button" onclick={onHandout}>Handout</button>
     </div>
     <ol aria-label="Items">

@@ -37,11 +37,13 @@
   <ScenarioBoard {player} stop={step} large={false} />
   {#snippet caption()}
     <p role="status">
-      {#if isUnsolved}<Text
-          value="You play this scenario by hand. Open it, do its tasks, and come back."
-        />
-      {:else if tasks}<Text value="You have done all its tasks." />
-      {:else}<Explained text={player.stops[step]?.text ?? ''} />{/if}
+      {#if isUnsolved}
+        <Text value="You play this scenario by hand. Open it, do its tasks, and come back." />
+      {:else if tasks}
+        <Text value="You have done all its tasks." />
+      {:else}
+        <Explained text={player.stops[step]?.text ?? ''} />
+      {/if}
     </p>
     <a class="small" {href} target="_blank">Open it with all controls, in a new tab</a>
   {/snippet}

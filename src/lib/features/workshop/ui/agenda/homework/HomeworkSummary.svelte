@@ -43,7 +43,9 @@
     />
   </div>
   <div class="stack loose" bind:this={summary}>
-    <h1>Summary: <bdi><Text value={agendaTitle(agenda)} /></bdi></h1>
+    <h1>
+      Summary: <bdi><Text value={agendaTitle(agenda)} /></bdi>
+    </h1>
     {#if name !== ''}<p dir="auto" translate="no">{name}</p>{/if}
     <p>
       <strong>
@@ -64,18 +66,29 @@
           />
         </p>
         <h2 dir="auto"><Text value={itemTitleOf(item)} /></h2>
-        {#each answers
-          .filter((one) => one.index === index)
-          .toSorted((a, b) => a.step - b.step) as { step, question, chosen, outcome } (step)}
-          {#if item.type === 'lesson'}<p><Text value={question} /></p>{/if}
+        {#each
+          answers.filter((one) => one.index === index).toSorted((a, b) => a.step - b.step) as {
+            step,
+            question,
+            chosen,
+            outcome,
+          } (step)
+        }
+          {#if item.type === 'lesson'}
+            <p><Text value={question} /></p>
+          {/if}
           <p>
             <strong>Your answer:</strong> <bdi><Text value={chosen} /></bdi>
             {#if outcome?.isRight}<span class="tone-ok">✓ right</span>{/if}
           </p>
-          {#if outcome?.right && !outcome.isRight}<p>
+          {#if outcome?.right && !outcome.isRight}
+            <p>
               <strong>The right answer:</strong> <bdi><Text value={outcome.right} /></bdi>
-            </p>{/if}
-          {#if outcome?.why}<p class="soft" dir="auto"><Text value={outcome.why} /></p>{/if}
+            </p>
+          {/if}
+          {#if outcome?.why}
+            <p class="soft" dir="auto"><Text value={outcome.why} /></p>
+          {/if}
         {/each}
       </section>
     {/each}

@@ -56,8 +56,12 @@
     {#if item.type === 'sentence'}
       {const { heading, lines } = $derived(splitSentence(item.text))}
       <h2 dir="auto"><Text value={heading} /></h2>
-      {#each lines as line, i (i)}<p dir="auto"><Text value={line} /></p>{/each}
-    {:else}<h2 dir="auto"><Text value={item.text} /></h2>{/if}
+      {#each lines as line, i (i)}
+        <p dir="auto"><Text value={line} /></p>
+      {/each}
+    {:else}
+      <h2 dir="auto"><Text value={item.text} /></h2>
+    {/if}
   </div>
   {#snippet caption()}
     {#if item.type === 'question'}

@@ -31,9 +31,11 @@
       </span>
     {/if}
   </p>
-  {#if lesson.more}<a class="button" href={lesson.more.href}>
+  {#if lesson.more}
+    <a class="button" href={lesson.more.href}>
       <Text value={lesson.more.title} />
-    </a>{/if}
+    </a>
+  {/if}
 </div>
 
 <style>

@@ -43,12 +43,9 @@
     <p class="entering" role="status">Loading the lesson…</p>
   {:then { simulation, problem }}
     <DocumentTitle title="{simulation.lesson.title} · {simulation.lesson.subject}" />
-    {#key simulation}<LessonPage
-        {simulation}
-        {problem}
-        {onStep}
-        onGo={(href) => void goto(href)}
-      />{/key}
+    {#key simulation}
+      <LessonPage {simulation} {problem} {onStep} onGo={(href) => void goto(href)} />
+    {/key}
   {:catch}
     <LoadErrorPage />
   {/await}

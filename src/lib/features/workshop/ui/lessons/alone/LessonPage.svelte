@@ -50,9 +50,9 @@
 >
   {#snippet corner()}<ShareLesson {lesson} step={alone.linkedStep} />{/snippet}
   {#snippet menu()}
-    {#if alone.link}<a class="button" href={alone.link}>
-        <Icon name="steps" />Explore this run
-      </a>{/if}
+    {#if alone.link}
+      <a class="button" href={alone.link}><Icon name="steps" />Explore this run</a>
+    {/if}
     <a class="button" href="#/learn"><Icon name="book" />All lessons</a>
   {/snippet}
   {#snippet ending()}<LessonEnding {lesson} {done} {next} />{/snippet}

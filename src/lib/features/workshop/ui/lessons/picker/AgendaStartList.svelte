@@ -27,7 +27,9 @@
 
 <h3 dir="auto"><Text value={agendaTitle(agenda)} /></h3>
 {#if opened.isForeign}<ForeignAgendaNote />{/if}
-{#if problem !== ''}<p class="tone-fail" role="alert"><Text value={problem} /></p>{/if}
+{#if problem !== ''}
+  <p class="tone-fail" role="alert"><Text value={problem} /></p>
+{/if}
 <div class="row wrap">
   <button class="primary" type="button" disabled={problem !== ''} onclick={() => onStart(0)}>
     Start the agenda

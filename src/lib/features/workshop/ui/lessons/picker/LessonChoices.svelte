@@ -158,7 +158,8 @@
     </p>
     <LessonList
       onChoose={(lesson) =>
-        hasSecretCards(lesson) ? (dealing = lesson) : start({ lesson: lesson.id })}
+        hasSecretCards(lesson) ? (dealing = lesson) : start({ lesson: lesson.id })
+      }
     />
   {/if}
 {/if}

@@ -52,6 +52,8 @@
       {:catch}
         <p role="alert">The lessons did not load. Check your network, and reload this page.</p>
       {/await}
-    {:else}<LessonsLoading {loader} />{/if}
+    {:else}
+      <LessonsLoading {loader} />
+    {/if}
   </Sheet>
 {/if}

@@ -53,7 +53,9 @@
       onchange={({ currentTarget }) => choose(currentTarget)}
     />
   </label>
-  {#if problem !== ''}<p class="tone-fail" role="alert"><Text value={problem} /></p>{/if}
+  {#if problem !== ''}
+    <p class="tone-fail" role="alert"><Text value={problem} /></p>
+  {/if}
 </div>
 
 <style>

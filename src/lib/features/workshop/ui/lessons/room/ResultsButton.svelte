@@ -14,7 +14,9 @@
     Results
   </button>
   {#if isOpen}
-    {#await import('#features/workshop/ui/results/ResultsSheet.svelte') then { default: ResultsSheet }}
+    {#await
+      import('#features/workshop/ui/results/ResultsSheet.svelte') then { default: ResultsSheet }
+    }
       <ResultsSheet
         handle={lessons.handle}
         {records}

@@ -37,8 +37,10 @@
       <div class="row wrap">
         <p role="status">
           <Text
-            value={saving.text ||
-              `What surprised you? One file has the predictions, the results and ${recordings}.`}
+            value={
+              saving.text ||
+              `What surprised you? One file has the predictions, the results and ${recordings}.`
+            }
           />
         </p>
         <button class="primary" type="button" onclick={press}>

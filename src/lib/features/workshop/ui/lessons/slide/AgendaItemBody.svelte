@@ -45,7 +45,9 @@
     {:else if item?.type === 'sentence'}
       {const { heading, lines } = $derived(splitSentence(text))}
       <h2 dir="auto" class={{ long: heading.length > 160 }}><Text value={heading} /></h2>
-      {#each lines as line, i (i)}<p class="line" dir="auto"><Text value={line} /></p>{/each}
+      {#each lines as line, i (i)}
+        <p class="line" dir="auto"><Text value={line} /></p>
+      {/each}
     {:else}
       <h2 dir="auto" class={{ long: text.length > 160, answered: poll }}><Text value={text} /></h2>
       {#if poll}

@@ -14,8 +14,12 @@
 <div class="stack tight" role="status">
   {#if poll}
     <p class="say">
-      {#if right}<Text value="The right answer is {answerLetterAt(poll.right ?? 0)}:" />
-        <bdi dir="auto"><Text value={right} /></bdi>{:else}<Text value={caption} />{/if}
+      {#if right}
+        <Text value="The right answer is {answerLetterAt(poll.right ?? 0)}:" />
+        <bdi dir="auto"><Text value={right} /></bdi>
+      {:else}
+        <Text value={caption} />
+      {/if}
     </p>
     {#if poll.why !== '' && isWall}
       <WallReason><Text value={poll.why} /></WallReason>
@@ -31,9 +35,11 @@
   {:else}
     <p class={['say', { large: isWall && view.groupResults }]}><Explained text={caption} /></p>
   {/if}
-  {#if view.warning !== ''}<p class="tone-unknown">
+  {#if view.warning !== ''}
+    <p class="tone-unknown">
       <strong><Text value={view.warning} /></strong>
-    </p>{/if}
+    </p>
+  {/if}
 </div>
 
 <style>

@@ -27,11 +27,9 @@
 <div class={['results', { large: isWall }]} {@attach isWall && fitToHeight}>
   {#if picture === 'counts'}
     <ExperimentCounts {counts} />
-    {#if view.poll}<Predictions
-        poll={view.poll}
-        chosen={own?.chosen ?? null}
-        isAlone={false}
-      />{/if}
+    {#if view.poll}
+      <Predictions poll={view.poll} chosen={own?.chosen ?? null} isAlone={false} />
+    {/if}
     {#if view.topScores}<Scores topScores={view.topScores} own={own?.score ?? null} {isWall} />{/if}
   {:else if !lie}
     <h2>No group has a lie to show.</h2>

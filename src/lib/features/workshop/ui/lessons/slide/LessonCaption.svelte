@@ -58,17 +58,28 @@
 >
   <div role="status">
     {#if question}
-      {#if !isWall}<p class="unseen"><Text value="{question.given} {question.text}" /></p>{/if}
+      {#if !isWall}
+        <p class="unseen"><Text value="{question.given} {question.text}" /></p>
+      {/if}
     {:else}
       {#if view.record && !isWall}<p class="soft note">Verdict</p>{/if}
-      {#if view.setting !== ''}<p class="say"><Explained text={view.setting} /></p>{/if}
-      {#each lines as text, i (i)}<p class={view.setting === '' ? 'say' : 'direction'}>
+      {#if view.setting !== ''}
+        <p class="say"><Explained text={view.setting} /></p>
+      {/if}
+      {#each lines as text, i (i)}
+        <p class={view.setting === '' ? 'say' : 'direction'}>
           <Explained {text} />
-        </p>{/each}
-      {#if poll?.why && !isWall}<p><Explained text={poll.why} /></p>{/if}
+        </p>
+      {/each}
+      {#if poll?.why && !isWall}
+        <p><Explained text={poll.why} /></p>
+      {/if}
     {/if}
-    {#if view.warning !== ''}<p class="warning tone-unknown"><Text value={view.warning} /></p>{/if}
-    {#if !isWall}<p class="soft note">
+    {#if view.warning !== ''}
+      <p class="warning tone-unknown"><Text value={view.warning} /></p>
+    {/if}
+    {#if !isWall}
+      <p class="soft note">
         <Text
           value="{room ? view.source : ''} {button === '' ? view.status : ''}
         {own?.isAudience && !isOver
@@ -81,7 +92,8 @@
             ? `${room.presenterName} will start the next step.`
             : ''}"
         />
-      </p>{/if}
+      </p>
+    {/if}
   </div>
   {#if question && !poll}
     <div
@@ -101,14 +113,20 @@
             <LetteredAnswer {letter} {text} />
             {#if own.chosen === answer}<Icon name="lock" />{/if}
           </button>
-        {:else}<p><LetteredAnswer {letter} {text} /></p>{/if}
+        {:else}
+          <p><LetteredAnswer {letter} {text} /></p>
+        {/if}
       {/each}
     </div>
-    {#if !isWall}<p class="soft note">
-        {#if room}<VoteNote {view} {own} />{:else if phase === 'ask'}<Text
-            value="Guess first. Then you will see it happen."
-          />{/if}
-      </p>{/if}
+    {#if !isWall}
+      <p class="soft note">
+        {#if room}
+          <VoteNote {view} {own} />
+        {:else if phase === 'ask'}
+          <Text value="Guess first. Then you will see it happen." />
+        {/if}
+      </p>
+    {/if}
   {:else if poll}
     <Predictions
       {poll}
@@ -139,14 +157,18 @@
     </div>
   {:else if room && view.actors > 0}
     <p class="presses row loose soft number">
-      {#if view.actors > 1}<span class="row tight" role="group" aria-label="Have pressed">
+      {#if view.actors > 1}
+        <span class="row tight" role="group" aria-label="Have pressed">
           <Icon name="check" size="1.2em" /><Text value="{pressed} of {view.actors}" />
-        </span>{/if}
+        </span>
+      {/if}
       <Countdown icon="bot" label="A bot does it in" seconds={progress.secondsLeft} />
     </p>
   {/if}
 </div>
-{#if poll?.why && isWall}<WallReason><Explained text={poll.why} /></WallReason>{/if}
+{#if poll?.why && isWall}
+  <WallReason><Explained text={poll.why} /></WallReason>
+{/if}
 
 <style>
   .caption {

@@ -99,7 +99,7 @@
     {/if}
     {@render tools?.()}
     {#if earlier.length > 0 && !large}
-      <button class="compact" type="button" onclick={() => (at = 0)}> Show again </button>
+      <button class="compact" type="button" onclick={() => (at = 0)}>Show again</button>
     {/if}
   </div>
   {#if shown}

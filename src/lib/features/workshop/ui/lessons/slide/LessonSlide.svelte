@@ -113,7 +113,9 @@
             icon="lock"
             bind:isOpen={() => isCardOpen, setCardOpen}
           >
-            {#each secrets as text, i (i)}<p><Text value={text} /></p>{/each}
+            {#each secrets as text, i (i)}
+              <p><Text value={text} /></p>
+            {/each}
           </Disclosure>
         </div>
       {/if}
@@ -130,19 +132,23 @@
         </div>
       {:else if view.isHidden && !secrets.length}
         <h2>The cards are secret</h2>
-        {#if !isWall}<p class="soft">
-            The screens show the replicas again after you have guessed.
-          </p>{/if}
+        {#if !isWall}
+          <p class="soft">The screens show the replicas again after you have guessed.</p>
+        {/if}
       {/if}
     </div>
   {/if}
   {#snippet caption()}
-    {#if view.item && !question}<AgendaItemCaption {view} {isWall} />{:else}<LessonCaption
+    {#if view.item && !question}
+      <AgendaItemCaption {view} {isWall} />
+    {:else}
+      <LessonCaption
         {view}
         own={own && isCardDue ? { ...own, button: 'Show my card' } : own}
         actions={isCardDue ? toCard : actions}
         {room}
-      />{/if}
+      />
+    {/if}
   {/snippet}
 </SlideLayout>
 

@@ -50,7 +50,8 @@
     <p class="soft"><Text value={details} /></p>
   {/if}
 </div>
-{#if hasSteps}<ol class={{ line: isWall }} aria-label="Steps">
+{#if hasSteps}
+  <ol class={{ line: isWall }} aria-label="Steps">
     {#each steps as name, i (i)}
       <li
         class={{ reached: i <= step }}
@@ -60,7 +61,8 @@
         {#if !isWall}<Text value={name} />{/if}
       </li>
     {/each}
-  </ol>{/if}
+  </ol>
+{/if}
 
 <style>
   p {

@@ -14,7 +14,9 @@
 
 <span class="lettered">
   <b translate="no">{letter}</b>
-  <span><bdi dir="auto"><Text value={text} /></bdi> {@render children?.()}</span>
+  <span>
+    <bdi dir="auto"><Text value={text} /></bdi> {@render children?.()}
+  </span>
 </span>
 
 <style>

@@ -31,8 +31,12 @@
 {/snippet}
 
 <div class={['poll', { two: hasTwoRounds, many: poll.answers.length > 3, alone: isAlone }]}>
-  {#if hasQuestion}<p class="soft" dir="auto"><Text value={poll.text} /></p>{/if}
-  {#if hasTwoRounds}<p class="heads soft"><span>Before</span> <span>After</span></p>{/if}
+  {#if hasQuestion}
+    <p class="soft" dir="auto"><Text value={poll.text} /></p>
+  {/if}
+  {#if hasTwoRounds}
+    <p class="heads soft"><span>Before</span> <span>After</span></p>
+  {/if}
   <ul aria-label="Predictions">
     {#each letteredAnswersOf(poll) as { answer, letter, text, count, before } (answer)}
       {#if poll.answers.length <= answersMax || count > 0 || before || answer === poll.right}

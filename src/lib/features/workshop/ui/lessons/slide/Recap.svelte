@@ -11,7 +11,9 @@
 <div class={['recap', { large: isWall }]} role="group" aria-label="Pictures of the verdict">
   {#each recap as { label, scene }, i (i)}
     <div>
-      {#if label !== ''}<h2><Text value={label} /></h2>{/if}
+      {#if label !== ''}
+        <h2><Text value={label} /></h2>
+      {/if}
       <Scene {scene} isBrief={recap.length > 1} featureUis={allFeaturePanelUis} />
     </div>
   {/each}

@@ -13,15 +13,18 @@
 
 <p>
   <strong><Text value={isWall ? 'Scores:' : 'Right answers so far:'} /></strong>
-  {#each topScores as { name, sum }, i (i)}<Text value={i > 0 ? ' · ' : ''} /><span
-      class="score"
-      translate="no"
-    >
+  {#each topScores as { name, sum }, i (i)}
+    <Text value={i > 0 ? ' · ' : ''} /><span class="score" translate="no">
       <bdi>{name}</bdi>
       {sum}
-    </span>{:else}<Text value="none" />{/each}
+    </span>
+  {:else}
+    <Text value="none" />
+  {/each}
 </p>
-{#if own !== null && !isWall}<p><strong>Your right answers:</strong> <Text value={own} /></p>{/if}
+{#if own !== null && !isWall}
+  <p><strong>Your right answers:</strong> <Text value={own} /></p>
+{/if}
 
 <style>
   .score {

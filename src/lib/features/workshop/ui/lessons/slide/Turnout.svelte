@@ -13,8 +13,11 @@
   <span class="soft">
     <Text value="{answered} of {voters} answered{isAgain ? ' again' : ''}" />
   </span>
-  {#if view.phase === 'voted'}{#if !view.poll}<strong>Closed</strong>{/if}
-  {:else if isCounting}<strong>
+  {#if view.phase === 'voted'}
+    {#if !view.poll}<strong>Closed</strong>{/if}
+  {:else if isCounting}
+    <strong>
       <Countdown icon="clock" label="The vote closes in" seconds={secondsLeft} />
-    </strong>{/if}
+    </strong>
+  {/if}
 </p>

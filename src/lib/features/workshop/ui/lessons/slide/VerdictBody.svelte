@@ -31,10 +31,14 @@
       <div class="results">
         <h2>What happened</h2>
         <ol>
-          {#each results as { text, source }, i (i)}<li>
+          {#each results as { text, source }, i (i)}
+            <li>
               <Explained {text} />
-              {#if hasSources}<small class="soft"><Text value={source} /></small>{/if}
-            </li>{/each}
+              {#if hasSources}
+                <small class="soft"><Text value={source} /></small>
+              {/if}
+            </li>
+          {/each}
         </ol>
       </div>
       {#if realCase}<RealWorldCaseNote {realCase} />{/if}

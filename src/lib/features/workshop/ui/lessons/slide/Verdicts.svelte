@@ -26,16 +26,24 @@
     <ul aria-label="Our counts" class={{ ranked: findings.some(({ lesson }) => lesson) }}>
       {#each findings as { count, total, text, lesson }, i (i)}
         <li class={{ lesson }}>
-          {#if lesson}<h2><Text value={lesson} /></h2>{/if}
+          {#if lesson}
+            <h2><Text value={lesson} /></h2>
+          {/if}
           <p>
-            {#if total > 0}<b class="number"><Text value="{count} of {total}" /></b>{/if}
+            {#if total > 0}
+              <b class="number"><Text value="{count} of {total}" /></b>
+            {/if}
             <Text value={text} />
           </p>
         </li>
       {/each}
     </ul>
-  {:else if verdicts.length === 0}<p>No lesson has reached its end.</p>{/if}
-  {#if topScores}<div class="minor"><Scores {topScores} {own} {isWall} /></div>{/if}
+  {:else if verdicts.length === 0}
+    <p>No lesson has reached its end.</p>
+  {/if}
+  {#if topScores}
+    <div class="minor"><Scores {topScores} {own} {isWall} /></div>
+  {/if}
   {#each shown as { title, verdict, isCustomText }, i (i)}
     <div class="minor">
       <h2 dir="auto"><Text value={title} /></h2>

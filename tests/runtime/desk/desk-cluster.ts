@@ -4,7 +4,7 @@ import { quietWorld, type Script } from '#protocols/shared/checking/schedule.ts'
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { present } from '../../setup/present.ts';
 
-export const actMs = 10_000;
+const actMs = 10_000;
 
 export const put = (value) => ({ op: 'put', key: 'lunch', value }) as const;
 export const number = (path, value) => ({ type: 'number', path: pathOf(path), value });

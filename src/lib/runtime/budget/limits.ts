@@ -51,7 +51,7 @@ export const inputBudgets = {
     driftMillionthsMax: 100_000_000,
     /**
      * The maximum JSON length of a script step without a command. Screens show its strings, and filters compare them
-     * with every message.
+     * with every message. A step at a message desk is bounded by its schema instead.
      */
     stepCharactersMax: 2_048,
     /** The title's length is limited because screens show it as a heading. */

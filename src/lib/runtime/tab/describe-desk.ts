@@ -59,7 +59,7 @@ function factsOf(message: unknown, editor: Editor): MessageFacts {
 }
 
 /** The digests that `sent` name, each with its commands if one of them has those. `sent` has the newest first. */
-export function knownDigestsIn(
+function knownDigestsIn(
   sent: readonly { readonly from: ReplicaId; readonly message: unknown }[],
   editor: Editor,
 ): KnownDigest[] {

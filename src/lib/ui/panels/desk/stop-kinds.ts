@@ -1,4 +1,5 @@
 /** The kinds of messages that *Stop at* offers. */
+import { heartbeatKind } from '#runtime/desk/message-list.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import type { DirectedKind } from '#protocols/shared/checking/desk-act.ts';
 import type { DeskView } from '#runtime/tab/desk-view.ts';
@@ -30,7 +31,7 @@ export function stopKindsOf(
     heartbeatMessage ? type.startsWith(heartbeatMessage) : counted.includes(type.toLowerCase());
   const types = typesIn(message as MessageSchema);
   const seen = [...rows.filter(({ summary }) => summary), ...stopAt].map(({ kind }) => kind);
-  const heartbeat = heartbeatMessage ? ['Heartbeat'] : [];
+  const heartbeat = heartbeatMessage ? [heartbeatKind] : [];
   return [...new Set([...types.filter(isMain), ...heartbeat, ...types, ...seen.toSorted()])];
 }
 

@@ -33,7 +33,7 @@
     {const isLoop = $derived(lasso && (i === lasso.stem || i === lasso.stem + lasso.loop))}
     <li class={{ loop: isLoop }}>
       <span class="phase small" style:background={eraColour(i + 1, 1)}>
-        <Text value="{i + 1}{isLoop && i > lasso.stem ? ` = ${lasso.stem + 1}` : ''}" />
+        <Text value="{i + 1}{lasso && isLoop && i > lasso.stem ? ` = ${lasso.stem + 1}` : ''}" />
       </span>
       {#each values as value, place (place)}<ValueIcon {value} />{/each}
       <span class="unseen"><Text value={values.map(bitLabel).join(', ')} /></span>

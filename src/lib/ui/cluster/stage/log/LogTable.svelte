@@ -100,7 +100,7 @@
             <th class="index number" translate="no" scope="row">{row.index}</th>
             <td class="command"><LogCommand versions={row.versions} {values} /></td>
             {#each seats as seat, i (seat.id)}
-              {const cell = $derived(row.cells[i] ?? { kind: 'none' })}
+              {const cell = $derived(row.cells[i] ?? ({ kind: 'none' } as const))}
               <td
                 class={{ frontier: seat.summary?.commitIndex === row.index, stale: seat.stale }}
                 title={title(seat, row.index, cell)}

@@ -120,8 +120,8 @@ describe('verifying', () => {
       expect(fixture.delivered).toEqual([]);
       expect(fixture.heard).toEqual([]);
       expect(fixture.refusals).toEqual([
-        [peerId, 'an invalid signature'],
-        [thirdId, 'an invalid signature'],
+        [peerId, 'signature'],
+        [thirdId, 'signature'],
       ]);
     },
   );
@@ -218,7 +218,7 @@ describe('[K11] a flood', () => {
         Math.floor(limits.signaturesVerifyingMax / signatures),
       );
       expect(fixture.refusals).toHaveLength(2_000 - waiting - 1);
-      expect(fixture.refusals[0]).toEqual([peerId, 'too many signatures at once']);
+      expect(fixture.refusals[0]).toEqual([peerId, 'overload']);
     }
     const fixture = new VerifierFixture('slow');
     // A single message with more signatures than the limit is still accepted.

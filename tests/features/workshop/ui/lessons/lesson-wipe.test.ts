@@ -69,6 +69,7 @@ async function isWiped(
     nameOf: String,
     run: {
       genesis: { epoch: 1 },
+      counts: { waiting: null, held: 0 },
       lostWrites: { unstored: null },
       machine: { incarnation: 1, crash: () => undefined },
     },

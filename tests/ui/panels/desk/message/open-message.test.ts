@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { mapPeers } from '#protocols/shared/checking/desk-act.ts';
 import { describeDesk } from '#runtime/tab/describe-desk.ts';
+import { mapUntrustedText } from '#ui/cluster/model/untrusted/schema-walk.ts';
 import {
   emptyDraft,
   prepareCommandOf,
@@ -186,8 +187,10 @@ describe('a reaction', () => {
         /refused \| the edit \| .* leads a term that is over\. Then sent .* \| R2$/,
       ),
     ]);
-    const moderate = (_, note) => ({ ...note, reason: 'no-match' });
-    expect(beat.reactions({ moderate })[0]).toContain('it lacks the entry');
+    // [T6] Both the notes and the names of the answers pass moderation.
+    const moderate = (schema, data) =>
+      data.note ? { ...data, reason: 'no-match' } : mapUntrustedText(schema, data, () => 'hidden');
+    expect(beat.reactions({ moderate })[0]).toMatch(/it lacks the entry.* Then sent hidden\./);
   });
 
   test('to an entry that Raft ignores is an answer without a change; a crashed replica gives none', async () => {

@@ -1,6 +1,7 @@
 /** Puts into words what the receivers did with the messages that a person has sent. All of it is their own claim. */
 import type { AnyOutline } from '#protocols/registry.ts';
 import type { Rationale } from '#protocols/shared/contract/display/events.ts';
+import { messageSummarySchema } from '#protocols/shared/contract/display/summary.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { InputRefusal } from '#runtime/host/receipts.ts';
@@ -118,7 +119,9 @@ function outcomeOf(
     if (!isRefusal && line.tone !== 'warning' && line.tone !== 'fault') return [];
     return `${capitalized(withoutRuleIds(line.text))}.`;
   });
-  const text = [...new Set(sentences), ...deedsOf(receipt)].join(' ');
+  // The receiver may have invented the names of its answers (T6).
+  const sent = receipt.sent.map((name) => moderate(messageSummarySchema.entries.name, name, who));
+  const text = [...new Set(sentences), ...deedsOf({ ...receipt, sent })].join(' ');
   const refusal = notes.find(({ isRefusal }) => isRefusal);
   if (!refusal) {
     const isChanged = receipt.isChanged || receipt.executed > 0;

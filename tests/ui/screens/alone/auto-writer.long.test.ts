@@ -126,7 +126,9 @@ test('a page that is left open stops after ten minutes, until somebody presses p
   const timeline = await startCluster();
   // A cluster that is down makes few frames.
   applyActions(timeline, ...crashes);
-  const time = createSimulatedTimeControl({ timeline, stops: [], progress: 0 }, () => undefined);
+  const deskPlayback = { restsAt: Infinity, reset: () => undefined };
+  const cluster = { timeline, stops: [], progress: 0, deskPlayback };
+  const time = createSimulatedTimeControl(cluster, () => undefined);
   const goesOnAfter = (ticks: number): boolean => {
     timeline.advance(timeline.now + ticks);
     return time.goOn(timeline.now);

@@ -169,6 +169,9 @@ test(
     await wall.getByLabel('Find a removed guest').fill(number);
     await expectAccessible(wall);
     await press(wall.getByRole('button', { name: /back in$/ }));
+    // Ben shows the first roll call until the host's next broadcast. An answer to that one would count for nothing.
+    await expect(buttonNamed(ben, 'Raise my hand')).toBeVisible();
+    await expect(field).toBeHidden();
     await tap(wall, 'Start a roll call');
     await expect(wall.locator('[data-roll-call-code]')).not.toHaveText(code);
     await field.fill(await wall.locator('[data-roll-call-code]').innerText());

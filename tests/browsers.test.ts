@@ -10,6 +10,7 @@ import {
   requiredBrowserFunctions,
   requiredCssFeatures,
 } from '#runtime/version/browsers.mjs';
+import { isFullSize } from './setup/suite-size.ts';
 import {
   supportedBrowsers,
   builtInFeatures,
@@ -127,21 +128,23 @@ describe('built-ins', () => {
     ]);
   });
 
-  test('each newer one is optional, or the check requires it', () => {
-    const inBrowser = readSources().filter(
-      ({ path }) =>
-        /^(src\/(?!cli\/)|protocols\/|signaling\/rules\/)/.test(path) &&
-        !/(vite-plugin\.ts|-node\.ts|\.mjs)$/.test(path),
-    );
-    const unchecked = builtInUsesIn(inBrowser)
-      .filter((use) => !isIn(optionalBuiltIns, use))
-      .filter(
-        (use) =>
-          isTooNew(use) ||
-          (use.isFunction &&
-            isFeatureAddedSince(use, 2020) &&
-            !isIn(requiredBrowserFunctions, use)),
+  if (isFullSize) {
+    test('each newer one is optional, or the check requires it', () => {
+      const inBrowser = readSources().filter(
+        ({ path }) =>
+          /^(src\/(?!cli\/)|protocols\/|signaling\/rules\/)/.test(path) &&
+          !/(vite-plugin\.ts|-node\.ts|\.mjs)$/.test(path),
       );
-    expect([...new Set(unchecked.map(({ name, path }) => `${name} in ${path}`))]).toEqual([]);
-  });
+      const unchecked = builtInUsesIn(inBrowser)
+        .filter((use) => !isIn(optionalBuiltIns, use))
+        .filter(
+          (use) =>
+            isTooNew(use) ||
+            (use.isFunction &&
+              isFeatureAddedSince(use, 2020) &&
+              !isIn(requiredBrowserFunctions, use)),
+        );
+      expect([...new Set(unchecked.map(({ name, path }) => `${name} in ${path}`))]).toEqual([]);
+    });
+  }
 });

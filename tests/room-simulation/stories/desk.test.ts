@@ -5,6 +5,7 @@ import { clocksStoppedMsMax } from '#runtime/controls/actions.ts';
 import { claimSilentMsMax } from '#runtime/room/desk/clock-stop.ts';
 import { setupFromSavedRun } from '#ui/screens/saved-run/continue-run.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 import { present } from '../../setup/present.ts';
 import { playTimeline } from '../../ui/screens/alone/timeline-helpers.ts';
 import { pressRun, type TabFate } from '../demo.ts';
@@ -188,41 +189,43 @@ describe('recipes', () => {
       expect(JSON.stringify(notes)).toContain('stale-term');
     }));
 
-  test('a forgery is refused, a cut loses its receipt, and no haste gets anybody ignored', () =>
-    inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben, cleo]) => {
-      await allowClockStops(room);
-      await openDesk(room, ben);
-      await writeKey(room, ana, 'first');
-      const { id } = await waitForRow(room, ben, { direction: 'out', kind: 'COMMIT' });
-      const forgery = { id, changes: signedBy(idOf(ana)), original: [], edited: [idOf(cleo)] };
-      await sendEdit(room, ben, forgery);
-      expect(await waitForReceipt(room, ben, idOf(cleo))).toMatchObject({ refusal: 'signature' });
+  if (isFullSize) {
+    test('a forgery is refused, a cut loses its receipt, and no haste gets anybody ignored', () =>
+      inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben, cleo]) => {
+        await allowClockStops(room);
+        await openDesk(room, ben);
+        await writeKey(room, ana, 'first');
+        const { id } = await waitForRow(room, ben, { direction: 'out', kind: 'COMMIT' });
+        const forgery = { id, changes: signedBy(idOf(ana)), original: [], edited: [idOf(cleo)] };
+        await sendEdit(room, ben, forgery);
+        expect(await waitForReceipt(room, ben, idOf(cleo))).toMatchObject({ refusal: 'signature' });
 
-      performAction(cleo, { type: 'setLink', fault: { peer: idOf(ben), cut: 'out' } });
-      await sendEdit(room, ben, forgery);
-      await room.pass(2_000);
-      expect(deskOn(ben)?.deliveries.map(({ receipt }) => receipt?.id)).toEqual([1, undefined]);
-      performAction(cleo, { type: 'healLinks' });
+        performAction(cleo, { type: 'setLink', fault: { peer: idOf(ben), cut: 'out' } });
+        await sendEdit(room, ben, forgery);
+        await room.pass(2_000);
+        expect(deskOn(ben)?.deliveries.map(({ receipt }) => receipt?.id)).toEqual([1, undefined]);
+        performAction(cleo, { type: 'healLinks' });
 
-      // A key that is held down repeats 30 times a second.
-      await openDesk(room, ana);
-      await stopAt(room, ana, 'in', 'COMMIT');
-      for (let presses = 0; presses < 300; presses++) {
-        actAtDesk(ben, { type: 'send', ...forgery });
-        actAtDesk(ben, { type: 'repeat', ids: [id] });
-        const held = rowOn(ana, { state: 'held' });
-        if (held) actAtDesk(ana, { type: 'drop', ids: [held.id] });
-        await room.pass(33);
-      }
-      for (const { guard } of room.people.map(sessionOf)) {
-        expect([
-          guard.waitingBytes,
-          room.people.some((one) => guard.budgets.isMuted(idOf(one))),
-        ]).toEqual([0, false]);
-      }
-      closeDesk(ana);
-      await writeKey(room, ben, 'second');
-    }));
+        // A key that is held down repeats 30 times a second.
+        await openDesk(room, ana);
+        await stopAt(room, ana, 'in', 'COMMIT');
+        for (let presses = 0; presses < 300; presses++) {
+          actAtDesk(ben, { type: 'send', ...forgery });
+          actAtDesk(ben, { type: 'repeat', ids: [id] });
+          const held = rowOn(ana, { state: 'held' });
+          if (held) actAtDesk(ana, { type: 'drop', ids: [held.id] });
+          await room.pass(33);
+        }
+        for (const { guard } of room.people.map(sessionOf)) {
+          expect([
+            guard.waitingBytes,
+            room.people.some((one) => guard.budgets.isMuted(idOf(one))),
+          ]).toEqual([0, false]);
+        }
+        closeDesk(ana);
+        await writeKey(room, ben, 'second');
+      }));
+  }
 });
 
 function inDemo(fate: TabFate, story: (room: SimulatedRoom, ana: Person) => Promise<void>) {
@@ -277,29 +280,31 @@ describe('the clocks', () => {
       await expectWithin(room, claimSilentMsMax + 2_000, () => timeOf(ana), 'running');
     }));
 
-  test('start when the facilitator says so, and after ten minutes whatever the holder repeats', () =>
-    inRoom(async (room) => {
-      await allowClockStops(room);
-      const leader = await waitForLeader(room, room.people);
-      await holdWrite(room, leader, 'AppendEntries');
-      await expectOnScreens(room, room.people, timeOf, 'stopped');
-      void room.facilitatorActions.startClocks();
-      await expectOnScreens(room, room.people, timeOf, 'running');
-      closeDesk(leader);
-      await expectOnScreens(room, room.people, lunchOn, 'soup');
-
-      await holdWrite(room, leader, 'AppendEntries');
-      const { router, run } = sessionOf(leader);
-      const { cluster } = present(run).setting;
-      for (let ms = 0; ms < clocksStoppedMsMax; ms += 5_000) {
+  if (isFullSize) {
+    test('start when the facilitator says so, and after ten minutes whatever the holder repeats', () =>
+      inRoom(async (room) => {
+        await allowClockStops(room);
+        const leader = await waitForLeader(room, room.people);
+        await holdWrite(room, leader, 'AppendEntries');
         await expectOnScreens(room, room.people, timeOf, 'stopped');
+        void room.facilitatorActions.startClocks();
+        await expectOnScreens(room, room.people, timeOf, 'running');
+        closeDesk(leader);
+        await expectOnScreens(room, room.people, lunchOn, 'soup');
+
+        await holdWrite(room, leader, 'AppendEntries');
+        const { router, run } = sessionOf(leader);
+        const { cluster } = present(run).setting;
+        for (let ms = 0; ms < clocksStoppedMsMax; ms += 5_000) {
+          await expectOnScreens(room, room.people, timeOf, 'stopped');
+          router.broadcast({ type: 'clockStop', cluster, starts: 1, agoMs: 0 });
+          await room.pass(5_000);
+        }
         router.broadcast({ type: 'clockStop', cluster, starts: 1, agoMs: 0 });
-        await room.pass(5_000);
-      }
-      router.broadcast({ type: 'clockStop', cluster, starts: 1, agoMs: 0 });
-      await room.pass(1_500);
-      expect(room.people.map(timeOf)).toEqual(['running', 'running', 'running']);
-    }));
+        await room.pass(1_500);
+        expect(room.people.map(timeOf)).toEqual(['running', 'running', 'running']);
+      }));
+  }
 
   test('start when the tab that has used another tab’s desk closes', () =>
     inDemo('opens', async (room, ana) => {

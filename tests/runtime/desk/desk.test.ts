@@ -8,6 +8,7 @@ import { receiptLimits } from '#runtime/host/receipts.ts';
 import { runSeed } from '#runtime/simulator/run.ts';
 import { endDigestOf } from '#runtime/simulator/scripts/end-digest.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { deskCluster, number, pathOf, put, signer, word } from './desk-cluster.ts';
 
@@ -82,16 +83,18 @@ describe('holding', () => {
     expect(termsOf(cluster)[0]).toBeGreaterThan(terms[0]);
   });
 
-  test('for ten minutes of writes stays within its bounds, and counts what it loses', async () => {
-    const cluster = await deskCluster('pbft');
-    const kinds = ['PRE-PREPARE', 'PREPARE', 'COMMIT'].map((kind) => ({ direction: 'in', kind }));
-    cluster.step({ type: 'desk', machine: 3, act: { type: 'stopAt', kinds }, keepsClocks: true });
-    cluster.step({ type: 'writer', client: 0, pauseTicks: 2_500 }, 600_000);
-    const { held, recent, lost } = cluster.state(3);
-    expect(held).toHaveLength(3 * listLimits.held.rowsPerSenderMax);
-    expect(recent.length).toBeLessThanOrEqual(listLimits.recent.rowsMax);
-    expect(lost).toBeGreaterThan(500);
-  });
+  if (isFullSize) {
+    test('for ten minutes of writes stays within its bounds, and counts what it loses', async () => {
+      const cluster = await deskCluster('pbft');
+      const kinds = ['PRE-PREPARE', 'PREPARE', 'COMMIT'].map((kind) => ({ direction: 'in', kind }));
+      cluster.step({ type: 'desk', machine: 3, act: { type: 'stopAt', kinds }, keepsClocks: true });
+      cluster.step({ type: 'writer', client: 0, pauseTicks: 2_500 }, 600_000);
+      const { held, recent, lost } = cluster.state(3);
+      expect(held).toHaveLength(3 * listLimits.held.rowsPerSenderMax);
+      expect(recent.length).toBeLessThanOrEqual(listLimits.recent.rowsMax);
+      expect(lost).toBeGreaterThan(500);
+    });
+  }
 
   test('a dropped message never arrives, and one that is sent to some stays held for the others', async () => {
     const cluster = await deskCluster('pbft');
@@ -197,14 +200,16 @@ describe('receipts', () => {
   });
 });
 
-test.each(protocolNames)('under %s, random acts make no replica throw', (name) => {
-  const harness = harnessOf(name);
-  const liars = Math.min(1, harness.behaviours.length);
-  const run = { seed: 1, nodes: 5, mode: 'safety', eventsMax: 1_200, liars } as const;
-  const { violation, steps } = runSeed(
-    { harness, checkers: 'off' },
-    { ...run, tactics: ['quiet', 'desk'] },
-  );
-  expect(violation).toBeNull();
-  expect(steps.some(({ type }) => type === 'desk')).toBe(harness.timing !== 'synchronous');
-});
+if (isFullSize) {
+  test.each(protocolNames)('under %s, random acts make no replica throw', (name) => {
+    const harness = harnessOf(name);
+    const liars = Math.min(1, harness.behaviours.length);
+    const run = { seed: 1, nodes: 5, mode: 'safety', eventsMax: 1_200, liars } as const;
+    const { violation, steps } = runSeed(
+      { harness, checkers: 'off' },
+      { ...run, tactics: ['quiet', 'desk'] },
+    );
+    expect(violation).toBeNull();
+    expect(steps.some(({ type }) => type === 'desk')).toBe(harness.timing !== 'synchronous');
+  });
+}

@@ -89,7 +89,7 @@ export function digestedContentOf(
 export const isRequest = (value: unknown): value is ClientRequest =>
   isContainer(value) && 'client' in value && 'command' in value;
 
-const isContainer = (value: unknown): value is Readonly<Record<string | number, unknown>> =>
+export const isContainer = (value: unknown): value is Readonly<Record<string | number, unknown>> =>
   typeof value === 'object' && value !== null;
 
 /** Stands for an item until all changes are made, so that the indices in later paths stay right. */

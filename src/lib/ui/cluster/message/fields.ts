@@ -11,6 +11,7 @@ import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { isAggregate, signersInBitmap } from '#protocols/shared/kit/signatures/aggregate.ts';
 import { isSigned } from '#protocols/shared/kit/signatures/signed.ts';
+import { isContainer } from '#runtime/desk/edit.ts';
 import { schemaLiteralsOf } from '#ui/cluster/model/untrusted/schema-walk.ts';
 
 export type FieldContent =
@@ -59,9 +60,6 @@ type Part = readonly [path: FieldPath, value: unknown];
 
 const summaryNumbersMax = 3;
 const literalsBySchema = new WeakMap<object, ReadonlySet<unknown>>();
-
-export const isContainer = (value: unknown): value is Readonly<Record<string | number, unknown>> =>
-  typeof value === 'object' && value !== null;
 
 /** The part of `whole` at `path`; `undefined` if there is none. */
 export const partAt = (whole: unknown, path: FieldPath): unknown =>

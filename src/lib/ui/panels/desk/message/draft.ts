@@ -8,6 +8,7 @@ import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { signersInBitmap } from '#protocols/shared/kit/signatures/aggregate.ts';
 import {
   digestedContentOf,
+  isContainer,
   isRequest,
   previewEdit,
   type Change,
@@ -17,7 +18,6 @@ import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 import type { DeskCommand, RowView } from '#runtime/tab/desk-view.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
-import { isContainer } from '#ui/cluster/message/fields.ts';
 import { batchLabelOf, type DigestMeaning } from '#ui/cluster/message/message-text.ts';
 
 export type Version = 'original' | 'edited';

@@ -1,6 +1,6 @@
 /**
  * How many bytes are loaded before the first screen, and how many after it. The first screen's budget is a promise. Each
- * other one was set a fifth above the measured size, to notice an accident: raise it if a feature needs the room.
+ * other one leaves about a fifth to spare, to notice an accident: raise it if a feature needs the room.
  */
 import { readFileSync } from 'node:fs';
 import { brotliOf } from '#cli/setup/compress.mjs';

@@ -1,4 +1,4 @@
-/** Faults that the fuzzer has found, or that a real class has met. Each is the shortest story that showed it. */
+/** Rare orders of events that a room must survive. Each story is the shortest that leads to its situation. */
 import { describe, expect, test } from 'vitest';
 import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { present } from '../../setup/present.ts';

@@ -1,4 +1,4 @@
-/** HotStuff in random runs: long ones, and seeds that once failed. */
+/** HotStuff in random runs: long ones, and seeds that reach rare states. */
 import { describe, expect, test } from 'vitest';
 import { runSeed } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';

@@ -1,4 +1,4 @@
-/** PBFT in random runs: long ones, and seeds that once failed. */
+/** PBFT in random runs: long ones, and seeds that reach rare states. */
 import { expect, test } from 'vitest';
 import { commitsWithoutPrepares } from '#protocols/pbft/faults/schedules.ts';
 import { runScript, type SimulationMode } from '#runtime/simulator/run.ts';
@@ -31,7 +31,7 @@ const stalls = [
   [30_901, 4, 300],
   // An idle cluster in two views, which only the next request can bring together.
   [10, 4, 20_000],
-  // [P19]: replicas waited for a view that the others had already left.
+  // [P19]: replicas wait for a view that the others have already left.
   [128, 4, 20_000],
   [106, 7, 20_000],
   [135, 7, 20_000],

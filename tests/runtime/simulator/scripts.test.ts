@@ -1,4 +1,4 @@
-/** Plays the saved scripts: runs that once failed, or good examples. */
+/** Plays the saved scripts: runs that reach rare states, or good examples. */
 import { expect, test } from 'vitest';
 import { listFilesUnder } from '#cli/setup/files.mjs';
 import { harnessNamed } from '#cli/simulation/arguments.ts';

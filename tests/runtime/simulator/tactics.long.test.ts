@@ -117,7 +117,7 @@ describe('the stale read of a leader that was elected twice', () => {
       const tactics: TacticName[] = ['quiet', 'coup', 'sentry', 'aim'];
       const runOf = (seed: number) =>
         runSeed(options, { seed, nodes: 3, mode: 'safety', eventsMax: 6_000, tactics });
-      // About one run in forty finds it. The search begins at the seed that did last time.
+      // About one run in forty finds it. To save time, the search begins at a seed that does.
       let seed = 64;
       let outcome = runOf(seed);
       while (outcome.violation === null && seed < 300) outcome = runOf(++seed);

@@ -33,7 +33,7 @@ const lockMs = 500;
 /** The timeout for a lock that this page itself has released, which a busy browser may do late. */
 const ownLockMs = 5_000;
 const released = new WeakMap<PagePlatform, ReadonlySet<MemberId>>();
-/** The timeout for a lock that nobody holds. A browser with thirty busy tabs took seconds to grant one. */
+/** The timeout for a lock that nobody holds. A browser with thirty busy tabs can take seconds to grant one. */
 const freeLockMs = 30_000;
 
 const lockName = (id: MemberId): string => `synod-seat-${id}`;

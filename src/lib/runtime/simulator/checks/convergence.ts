@@ -15,8 +15,8 @@ import { AnswerLatencyCheck } from './answer-latency.ts';
 /** Time limit for convergence. All limits are counted in longest election timeouts. */
 const boundTimeouts = 60;
 /**
- * The time limit for replicas to catch up while clients write, in election timeouts. The slowest of 3,000 runs, in
- * which a Byzantine replica led every fifth view, took half of it.
+ * The time limit for replicas to catch up while clients write, in election timeouts. It is twice what the slowest
+ * runs need, in which a Byzantine replica leads every fifth view.
  */
 const catchUpTimeouts = 50;
 /**

@@ -298,7 +298,7 @@ export function updateFetch(hotStuff: HotStuff): void {
 
 /**
  * The blocks of one command outrun a fetch at most this often, and then the chain rests. Until then a replica only
- * fetches, as in release 0.6.0, so that stored scripts play as they did.
+ * fetches. Stored scripts depend on this number.
  */
 const outrunCountMax = 4;
 

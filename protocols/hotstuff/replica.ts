@@ -212,7 +212,7 @@ function onStart(hotStuff: HotStuff, durable: DurableState): void {
   if (!restoreCheckpoint(hotStuff, recovered)) return stopSigning(hotStuff, damagedState);
   restoreTree(hotStuff, recovered);
   note(hotStuff, { note: 'recovered', view: state.view, blocks: recovered.blocks.length });
-  // Release 0.6.0 took some valid states for damaged, and one client could bring them about.
+  // A disk of release 0.6.0 may call a valid state damaged. If the state loads, that stop is void.
   const hasLoadedAfterAll =
     recovered.stableCheckpoint !== null && recovered.stopReason === damagedState;
   if (recovered.stopReason !== null && !hasLoadedAfterAll) {

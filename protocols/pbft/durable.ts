@@ -124,7 +124,8 @@ function readDurableState(durable: DurableState): RecoveredState {
   const slots = new Map<number, RecoveredSlot>();
   for (const [key, value] of durable) readSlotRecord(key, value, slots);
   const stored = readStoredSlots(durable);
-  // Release 0.6.0 stored no decision with this reason, and also stopped for one that a single liar can bring about.
+  // A disk of release 0.6.0 has this reason without the contradicted decision. Such a stop is void,
+  // because it does not prove more than f liars (P31).
   const isStopUnfounded =
     stored.stopReason?.startsWith(forkReason) &&
     readDurable(durable, commitSchema, 'contradicted') === null;

@@ -438,6 +438,8 @@ const pacemakerBugs: readonly HotStuffBug[] = [
 ];
 
 // The classic mistakes: they show why each rule is needed, and that the checkers notice when it is missing.
+// Two are left out, because random runs do not find them: never unlocking (C3), and never joining
+// the timeouts of others (C22). All replicas know all requests, so each times out by itself.
 
 export const bugs: readonly HotStuffBug[] = [
   ...certificateBugs,

@@ -597,6 +597,8 @@ const optimisationBugs: readonly PbftBug[] = [
 ];
 
 // The classic mistakes show why each rule is needed, and that the checkers notice when it is missing.
+// Those of no. 18 each leave out the check of one field, so only a liar can expose them.
+// No. 16 only causes a delay, since a STATUS makes the others send their votes again.
 
 export const bugs: readonly PbftBug[] = [
   ...orderingBugs,

@@ -338,7 +338,7 @@ export const bugs: readonly RaftBug[] = [
     {
       name: 'read-not-confirmed',
       title: 'A leader answers a read without confirming that it still leads',
-      seenIn: 'etcd and Consul in the Jepsen analysis of 2014',
+      seenIn: 'etcd and Consul in the Jepsen analysis of 2014; Xraft-KV#1; Redis-Raft',
       breaks: 'safety',
     },
     { confirmedRound: () => Infinity, isQuorumActive: () => true },
@@ -367,7 +367,7 @@ export const bugs: readonly RaftBug[] = [
       name: 'old-round-confirms-a-read',
       title:
         'The refusal of an old heartbeat has the new term and the old round, and confirms a read',
-      seenIn: 'this implementation, up to version 3 of its messages',
+      seenIn: 'one kind of answer for all refusals; R2, K3',
       breaks: 'safety',
     },
     {

@@ -69,8 +69,8 @@ export type Event<M> =
 /** The host lets this timer expire when a lie with words begins, because an idle replica takes no step. Cores ignore it. */
 export const lieStartTimer = 'byzantine start';
 /**
- * With this timer, a lie with words checks that it has arrived. The lies of 0.6.0 lack it, so it must not change their
- * runs: the host draws no random number for it, and a replay does not demand it in a recording.
+ * With this timer, a lie with words checks that it has arrived. Saved runs of 0.6.0 lack it, and must still
+ * replay: the host draws no random number for it, and a replay does not demand it in a recording.
  */
 export const lieCheckTimer = 'byzantine check';
 

@@ -68,7 +68,7 @@ export function loadStableCheckpoint(
  * once {@link loadStableCheckpoint} has succeeded.
  */
 export function resumeSigning(core: SlotsCore, stored: StoredSlotState): boolean {
-  // Release 0.6.0 took some valid states for damaged, and one client could bring them about.
+  // A disk of release 0.6.0 may call a valid state damaged. If the state loads, that stop is void.
   const hasLoadedAfterAll =
     stored.stableCheckpoint !== null && stored.stopReason === corruptionError('stable');
   if (stored.stopReason !== null && !hasLoadedAfterAll) {

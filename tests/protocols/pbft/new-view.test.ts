@@ -279,7 +279,7 @@ describe('[P18] [PS11] a new view', () => {
     expect(again.state.stopReason).toBe(bench.state.stopReason);
   });
 
-  test('[P31] gets the votes of a replica that release 0.6.0 stopped for a second NEW-VIEW', () => {
+  test('[P31] gets the votes of a replica whose stored stop names no decision', () => {
     const bench = new PbftTestBench({ self: r(3) });
     bench.receive(messageWith(good));
     const reason = 'another batch than the committed one is proposed for slot 1';

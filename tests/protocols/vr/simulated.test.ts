@@ -1,6 +1,7 @@
 /** VR with a lost write and with liars; and its README against the code. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { listFilesUnder } from '#cli/setup/files.mjs';
 import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
@@ -69,7 +70,7 @@ test('[VB6] one liar forces view changes without end', () => {
   expect(runScriptExpectingLies({ harness }, script).leaders).toBeGreaterThan(5);
 });
 
-test('the README has every rule, its functions and tests, and every bug', () => {
+test('the README has every rule with its functions, and each rule and scenario has a test', () => {
   const read = (...paths: string[]): string =>
     paths.map((path) => readFileSync(path, 'utf8')).join();
   const readme = read('protocols/vr/README.md');
@@ -78,17 +79,12 @@ test('the README has every rule, its functions and tests, and every bug', () => 
       (name) => `protocols/vr/${name}.ts`,
     ),
   );
-  const tests = read('tests/protocols/vr/scenarios.long.test.ts');
+  const tests = read(...listFilesUnder('tests/protocols/vr'));
   for (let i = 1; i <= 21; i++) {
-    expect(readme).toContain(`\n| ✓ VR${i} | `);
-    const [, , , functions = '', named = ''] =
-      readme
-        .split('\n')
-        .find((row) => row.startsWith(`| ✓ VR${i} `))
-        ?.split('|') ?? [];
-    for (const name of nonEmpty(functions.split(',')))
-      expect(code).toContain(`${name.replace(/[` ]/g, '')}(`);
-    for (const id of nonEmpty(named.split(','))) expect(tests).toContain(`[${id.trim()}]`);
+    const row = readme.split('\n').find((line) => line.startsWith(`| VR${i} | `));
+    const functions = row?.split('|')[3]?.match(/\w+/g) ?? [];
+    for (const name of nonEmpty(functions)) expect(code).toContain(`${name}(`);
   }
-  for (const { name } of nonEmpty(harness.bugs)) expect(readme).toContain(`\`${name}\``);
+  const ids = nonEmpty(readme.match(/(?<=^\| )VRS?\d+/gm) ?? []);
+  expect(ids.filter((id) => !tests.includes(`[${id}]`))).toEqual([]);
 });

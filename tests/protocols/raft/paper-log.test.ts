@@ -1,4 +1,4 @@
-/** One test for each statement of §5.3, §5.4, §5.5 and §8 of the paper. PAPER.md lists those tested elsewhere. */
+/** One test for each statement of §5.3, §5.4, §5.5 and §8 of the paper. Some are tested elsewhere. */
 import { describe, expect, test } from 'vitest';
 import type { AppendEntries } from '#protocols/raft/messages.ts';
 import type { RaftEffect } from '#protocols/raft/state.ts';

@@ -1,4 +1,4 @@
-/** One test for each statement of §5.1 and §5.2 of the paper. PAPER.md lists those tested elsewhere. */
+/** One test for each statement of §5.1 and §5.2 of the paper. Some are tested elsewhere. */
 import { describe, expect, test } from 'vitest';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import type { RaftEffect } from '#protocols/raft/state.ts';

@@ -103,6 +103,7 @@ const certificateShown = (run: View, name: string, { messages }: Phase, votes?: 
   rows: [...(votes ? [countRow(run, votes)] : []), blockRow(run.proposal, messages)],
 });
 
+/** Follows one block through the phases of Basic HotStuff (§4 of the HotStuff paper). */
 export const collectTheVotesLesson: Lesson = {
   id: 'collect-the-votes',
   title: 'Follow one block',

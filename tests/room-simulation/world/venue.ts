@@ -15,7 +15,7 @@ export interface Venue {
   readonly code?: CodeFiles;
 }
 
-/** Four times the costs in Node 20 on one core of a server. The README has the measurements. */
+/** Four times the costs in Node 20 on one core of a server. A key check counts as 0.7 of a verification. */
 const cheapPhone: ProcessorCosts = {
   taskMs: 0.4,
   // noble

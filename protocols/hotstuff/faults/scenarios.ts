@@ -67,6 +67,44 @@ const conflictingBranchScript: Script = {
 
 export const scenarios: readonly Scenario[] = [
   {
+    name: 'three-chain',
+    title: 'A three-chain commits a block',
+    intro:
+      'Each leader proposes one block, and puts the quorum certificate for the block before into it. Follow the block with “teal”.',
+    script: {
+      title: 'four leaders in turn commit one command',
+      protocol: 'hotstuff',
+      bug: null,
+      world: { ...quietWorld, nodes: 4, clients: 4 },
+      until: 33,
+      steps: [putColour(10, 'teal')],
+    },
+    showsPicture: true,
+    versions: [
+      {
+        title: '',
+        bug: null,
+        stops: [
+          {
+            at: 21,
+            title: 'One-chain',
+            text: 'One-chain: the block of view 2 carries the certificate for “teal”. That certifies “teal”, but does not yet lock or commit it.',
+          },
+          {
+            at: 27,
+            title: 'Two-chain',
+            text: 'Two-chain: the block of view 3 carries a second certificate in a row. Every replica that sees it locks the block with “teal”.',
+          },
+          {
+            at: 33,
+            title: 'Three-chain',
+            text: 'Three-chain: the blocks of views 1, 2 and 3 are certified, and each is the parent of the next. So every replica commits “teal”.',
+          },
+        ],
+      },
+    ],
+  },
+  {
     name: 'lock',
     title: 'The lock saves a decision',
     script: {

@@ -388,6 +388,11 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
       /^S4 does not vote/,
     ],
   ],
+  'three-chain': [
+    ['teal | teal | leads 2: teal | teal', /quorum voted for the block of view 1/],
+    ['teal | teal | teal | leads 3: teal', /quorum voted for the block of view 2/],
+    ['leads 4: teal! | teal! | teal! | teal!', /quorum voted for the block of view 3/],
+  ],
   'next-leader': [
     ['leads 4: teal! | teal! | teal! | teal!'],
     ['teal! plum | teal! plum | teal! plum | down: teal!', /gives up view/],

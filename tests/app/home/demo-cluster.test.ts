@@ -1,10 +1,7 @@
 /** The cluster of the first page, and the scenarios that the page names. */
 import { expect, test } from 'vitest';
-import { loadScenario } from '#ui/screens/alone/scenarios.ts';
 import { DemoCluster } from '#app/home/cluster/demo-cluster.ts';
-import { featuredScenarios } from '#app/home/featured-scenarios.ts';
 import { isLeading } from '#runtime/cluster/seat-view.ts';
-import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 
 /** Enough for an election and some writes with the timing profile `lecture`, in ticks. */
 const whileTicks = 40_000;
@@ -59,14 +56,4 @@ test('what was committed stays so when all replicas crash and restart', async ()
   toggle(cluster, 0, 1, 2, 3, 4);
   toggle(cluster, 0, 1, 2, 3, 4);
   expect(cluster.view.entries).toEqual(entries);
-});
-
-test.each(featuredScenarios)('the scenario “$title” exists under that title', async (card) => {
-  const { scenario } = await loadScenario(card.protocol, card.name);
-  const protocol = protocolNames.find((name) => name === card.protocol);
-  expect(card).toMatchObject({
-    title: scenario.title,
-    protocolTitle: protocol && protocolNamed(protocol).title,
-    sketch: { seats: scenario.script.world.nodes },
-  });
 });

@@ -41,7 +41,7 @@ test('alone, from the first page to the verdict, by keyboard', { tag: '@ci' }, a
   const restart = `Ana: ${actButtonLabel(whoTakesOverLesson, 5)}`;
   await page.setViewportSize(phone);
   await page.goto('/');
-  await page.getByRole('link', { name: /^Start here/ }).press('Enter');
+  await page.getByRole('link', { name: 'Take the first lesson' }).press('Enter');
   await expect(page.getByRole('img', { name: /will write pizza/ })).toBeVisible();
   await pressByKeyboard(buttonNamed(page, 'Menu'));
   await page.getByRole('link', { name: 'All lessons' }).press('Enter');

@@ -75,7 +75,10 @@ test('typing replaces the last name, and nothing else changes its field', async 
 test('About links to the licences of all libraries, which the offline copy leaves out', async ({
   page,
   request,
+  consoleErrors,
 }) => {
+  // A whole browser asks for this icon when it shows a plain text.
+  consoleErrors.expect(/favicon\.ico/);
   await page.goto('/#/about');
   await page.getByRole('link', { name: /licence/ }).click();
   const notices = page.locator('pre');
@@ -107,7 +110,7 @@ test('the first page’s cluster loads into its place, loses its leader to a cli
   });
   await page.goto('/', { waitUntil: 'commit' });
   const cluster = page.getByRole('region', { name: 'A running cluster' });
-  const start = page.getByRole('link', { name: /^Start here/ });
+  const start = page.getByRole('link', { name: 'Take the first lesson' });
   await expect(cluster).toContainText('Starting five replicas');
   for (const fact of ['Real replicas', 'over WebRTC', 'No server in the consensus']) {
     await expect(page.getByRole('listitem').filter({ hasText: fact })).toBeInViewport();
@@ -131,8 +134,24 @@ test('the first page’s cluster loads into its place, loses its leader to a cli
   await expect(cluster).toContainText('It rests');
   await page.keyboard.press('Shift');
   await expect(cluster).toContainText('Real Raft');
+  await page.setViewportSize({ width: 360, height: 640 });
   await page.locator('footer').scrollIntoViewIfNeeded();
   await expect(cluster).toContainText('It rests');
+});
+
+test('the first page has few controls, and a phone sees its one main button, the demo', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.goto('/');
+  await expect(page.getByRole('button', { name: /^Crash/ })).toHaveCount(5);
+  const controls = page.locator('main :is(a, button, input, select, summary)');
+  expect(await controls.count()).toBeLessThanOrEqual(15);
+  const main = page.locator('main .primary');
+  await expect(main).toHaveText(/Run Raft/);
+  await expect(main).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('link', { name: 'Join a room' })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('button', { name: /^Crash \w+ \(leader/ })).toBeInViewport();
 });
 
 test('the first page continues where its visitor stopped, until “Forget me”', async ({ page }) => {
@@ -143,5 +162,5 @@ test('the first page continues where its visitor stopped, until “Forget me”'
   await expect(resume).toHaveAttribute('href', '#/lessons/who-takes-over');
   await press(buttonNamed(page, 'Forget me'));
   await press(buttonNamed(page, 'Delete all of it?'));
-  await expect(page.getByRole('link', { name: /^Start here/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Take the first lesson' })).toBeVisible();
 });

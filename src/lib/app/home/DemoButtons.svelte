@@ -1,70 +1,55 @@
 <script lang="ts">
+  import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import {
-    demos,
-    demoSizeText,
-    hiddenTabsSleep,
-    type DemoActions,
-  } from '#ui/screens/entry/demos.ts';
-  import DemoSketch from '#ui/screens/entry/DemoSketch.svelte';
+  import { demos, demoSizeText, type DemoActions } from '#ui/screens/entry/demos.ts';
 
-  /** The demos on the first page: each is one button with its picture. */
+  /** The first page's main button, which runs the first demo. The other demos stand small below it. */
   const { actions }: { readonly actions: DemoActions } = $props();
 </script>
 
 <section
-  class="stack"
   aria-label="Run a real cluster"
   onpointerenter={actions.prefetch}
   onfocusin={actions.prefetch}
 >
-  <div>
-    {#each demos as demo (demo.protocol)}
-      <button type="button" onclick={() => actions.run(demo)}>
-        <span class="sketch"><DemoSketch {demo} /></span>
-        <Text value="Run {demo.title}" />
-        <span class="size soft"><Text value={demoSizeText(demo)} /></span>
-      </button>
-    {/each}
-  </div>
-  <p class="small soft">
-    <Text
-      value={
-        hiddenTabsSleep.current
-          ? 'Hidden tabs sleep here, so the other replicas are bots in this tab.'
-          : 'If the browser blocks a tab, a bot takes that seat.'
-      }
-    />
-  </p>
+  {#each demos as demo, i (demo.protocol)}
+    <button
+      class={i === 0 ? 'primary' : 'quiet small soft'}
+      type="button"
+      onclick={() => actions.run(demo)}
+    >
+      {#if i === 0}<Icon name="play" />{/if}
+      <Text value="Run {demo.title} {demoSizeText(demo)}" />
+    </button>
+  {/each}
 </section>
 
 <style>
-  div {
+  section {
     display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-    gap: var(--s2);
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: var(--s1) 0;
+    max-width: 26rem;
   }
 
-  button {
-    flex-direction: column;
-    gap: 0;
-    padding: var(--s3) var(--s1) var(--s2);
-    line-height: 1.3;
+  .primary {
+    grid-column: 1 / -1;
+    min-height: 56px;
+    font-size: 1.25rem;
     border-radius: var(--radius-l);
   }
 
-  .sketch {
-    width: min(85%, 116px, 15dvh);
-    margin-bottom: var(--s2);
-  }
-
-  .size {
+  .quiet {
+    padding-inline: var(--s1);
     font-weight: var(--regular);
+    text-decoration: underline;
+    text-decoration-color: var(--line-strong);
+    text-underline-offset: 0.2em;
   }
 
-  @media (--very-narrow) {
-    button {
-      font-size: var(--t-s);
+  @media (--narrow) {
+    section {
+      max-width: none;
     }
   }
 </style>

@@ -3,24 +3,17 @@
   import type { DemoActions } from '#ui/screens/entry/demos.ts';
   import RoomCodeForm from '#ui/screens/entry/RoomCodeForm.svelte';
   import Page from '#ui/base/site/Page.svelte';
-  import Text from '#ui/base/translation/Text.svelte';
-  import { afterFirstPaint } from './after-first-paint.ts';
   import ClusterCard from './cluster/ClusterCard.svelte';
   import DemoButtons from './DemoButtons.svelte';
-  import FeaturedScenarios from './FeaturedScenarios.svelte';
   import LearnCard from './LearnCard.svelte';
   import PeerToPeerFigure from './PeerToPeerFigure.svelte';
 
-  /** The home page. Parts that need the protocols' code load after the first paint, into boxes of a fixed size. */
+  /** The home page. Its one main button starts the demo. */
   interface Props {
     readonly demoActions: DemoActions;
     readonly onFollow: (typed: string) => Promise<boolean>;
   }
   const { demoActions, onFollow }: Props = $props();
-
-  const cards = afterFirstPaint(
-    () => import('#features/reference/protocol-pages/ProtocolCards.svelte'),
-  );
 </script>
 
 <Page title="Consensus between browsers">
@@ -30,9 +23,9 @@
         <p class="soft">A playground for distributed consensus</p>
         <h1><span>Crash your replica.</span> <span>Cut it off.</span> <span>Make it lie.</span></h1>
       </hgroup>
-      <div class="claim"><PeerToPeerFigure /></div>
       <div class="demos"><DemoButtons actions={demoActions} /></div>
       <div class="cluster"><ClusterCard /></div>
+      <div class="claim"><PeerToPeerFigure /></div>
     </div>
   {/snippet}
 
@@ -45,66 +38,16 @@
     >
       <a class="button" href="#/rooms#starter">Start a room</a>
     </ActionCard>
-    <ActionCard
-      icon="qr"
-      title="Join"
-      text="The code is on the facilitator’s screen. You give your name in the next step."
-    >
+    <ActionCard icon="qr" title="Join" text="The code is on the facilitator’s screen.">
       <RoomCodeForm {onFollow} />
     </ActionCard>
   </div>
-
-  <section>
-    <header class="wrap">
-      <h2>Protocols</h2>
-      <p class="soft">Each has a page: how it works, how it breaks, and a cluster to try alone.</p>
-    </header>
-    <div class="protocols">
-      {#await cards then { default: ProtocolCards }}
-        <ProtocolCards />
-      {:catch}
-        <p>The protocols did not load.</p>
-      {/await}
-    </div>
-  </section>
-
-  <section>
-    <header class="wrap">
-      <h2>Explore</h2>
-      <p class="soft">Watch a run go wrong, and take control at any moment.</p>
-      <a href="#/explore">All things to explore</a>
-    </header>
-    <FeaturedScenarios />
-  </section>
-
-  <section>
-    <header class="wrap">
-      <h2>Write it yourself</h2>
-      <p class="soft">In the page, with nothing to install.</p>
-    </header>
-    <div class="ways">
-      <ActionCard
-        icon="steps"
-        title="Your own Raft"
-        text="About 150 lines, in five stages. The simulator shows a short run that breaks them."
-      >
-        <a class="button" href="#/code"><Text value="Write a Raft" /></a>
-      </ActionCard>
-      <ActionCard
-        icon="mask"
-        title="Your own lie"
-        text="Ten lines decide what your replica tells the others. Can they convict you?"
-      >
-        <a class="button" href="#/code/lie">Write a lie</a>
-      </ActionCard>
-    </div>
-  </section>
 </Page>
 
 <style>
   .hero {
     display: grid;
-    grid-template: 'title cluster' 1fr 'claim cluster' 'demos cluster' / minmax(0, 1fr) minmax(
+    grid-template: 'title cluster' 1fr 'demos cluster' 'claim cluster' 1fr / minmax(0, 1fr) minmax(
         0,
         1.15fr
       );
@@ -132,6 +75,7 @@
 
   .claim {
     grid-area: claim;
+    align-self: center;
   }
 
   .demos {
@@ -148,32 +92,10 @@
     gap: var(--s4);
   }
 
-  section {
-    margin-top: var(--s7);
-  }
-
-  header {
-    gap: var(--s1) var(--s3);
-    align-items: baseline;
-    margin-bottom: var(--s4);
-  }
-
-  header p {
-    flex: auto;
-  }
-
-  h2 {
-    font-size: var(--t-xl);
-  }
-
-  .protocols {
-    min-height: 302px;
-  }
-
-  /* On a phone, the cluster comes before the sentences, so that the first screen shows it. */
+  /* On a phone, the cluster comes before the sentences, so that the first screen shows it below the button. */
   @media (--narrow) {
     .hero {
-      grid-template: 'title' 'cluster' 'claim' 'demos' / minmax(0, 1fr);
+      grid-template: 'title' 'demos' 'cluster' 'claim' / minmax(0, 1fr);
       gap: var(--s4);
     }
 
@@ -183,10 +105,6 @@
 
     h1 span + span {
       display: inline;
-    }
-
-    section {
-      margin-top: var(--s6);
     }
   }
 </style>

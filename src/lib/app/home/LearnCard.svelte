@@ -4,13 +4,13 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
 
-  /** The home page's main button. It opens the first lesson, or continues the one where the user stopped. */
+  /** Opens the first lesson, or continues the one where the user stopped. */
   const { bookmark, done } = readCourseProgress();
 
   function nextStep() {
     if (bookmark) return { href: `#/lessons/${bookmark.id}`, label: `Continue: ${bookmark.title}` };
     if (done.length > 0) return { href: '#/learn', label: 'Choose a lesson' };
-    return { href: '#/lessons/one-list', label: 'Start here: the first lesson' };
+    return { href: '#/lessons/one-list', label: 'Take the first lesson' };
   }
   const { href, label } = nextStep();
 </script>
@@ -20,7 +20,7 @@
   title="Learn"
   text="Short lessons: guess what will happen, then try it. You need no account."
 >
-  <a class="button primary" {href}><Text value={label} /><Icon name="right" size={16} /></a>
+  <a class="button" {href}><Text value={label} /><Icon name="right" size={16} /></a>
 </ActionCard>
 
 <style>

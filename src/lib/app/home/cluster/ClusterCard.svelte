@@ -1,6 +1,6 @@
 <script lang="ts">
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
-  import { afterFirstPaint } from '../after-first-paint.ts';
+  import { afterFirstPaint } from './after-first-paint.ts';
 
   /** The card around the demo cluster. Its size is fixed, so the layout does not shift when the cluster loads. */
   const loading = afterFirstPaint(async () => {

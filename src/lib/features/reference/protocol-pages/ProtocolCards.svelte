@@ -5,7 +5,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { protocolAddress, protocolGroups, clusterSketchOf } from './groups.ts';
 
-  /** Cards that link to each protocol's page. They import the protocol registry, so the home page must lazy-load them. */
+  /** Cards that link to each protocol's page. */
 </script>
 
 {#snippet words(title: string, tagline: string, translate?: 'no')}

@@ -4,6 +4,9 @@ import svelteConfig from './src/cli/svelte-config.mjs';
 import { computeCodeVersion } from './src/lib/runtime/replay/code-version.ts';
 import { chunkSplittingPlugin } from './src/lib/app/shell/vite-plugin.ts';
 import { embedPlugin } from './src/lib/app/embed/vite-plugin.ts';
+import { guidesPlugin } from './src/lib/app/guides/vite-plugin.ts';
+import { searchEntriesPlugin } from './src/lib/app/search/vite-plugin.ts';
+import { listFilesUnder } from './src/cli/setup/files.mjs';
 import { licencePlugins } from './src/cli/licences/vite-plugin.ts';
 import { expandMediaQueries } from './src/lib/ui/base/kit/styles/media.ts';
 import { peerJsWithoutServers } from './src/lib/runtime/mesh/webrtc/vite-plugin.ts';
@@ -69,6 +72,8 @@ export default defineConfig({
     sveltekit(svelteConfig),
     signalingPlugin(),
     embedPlugin(),
+    guidesPlugin,
+    searchEntriesPlugin(listFilesUnder('src/docs')),
     chunkSplittingPlugin(),
     raftApiPlugin(),
     peerJsWithoutServers,
@@ -133,9 +138,11 @@ export default defineConfig({
       'fflate',
       'idb',
       'libsodium-wrappers',
+      'minisearch',
       'peerjs',
       'pure-rand/generator/xoroshiro128plus',
       'simple-peer',
+      'stemmer',
       'sucrase',
       'typescript',
       'uqr',

@@ -59,7 +59,9 @@ function namespaceOf(path: string): string {
 /** Names that several files of one namespace export. */
 export function ambiguousNames(sources: readonly ParsedSource[]): string[] {
   const files = new Map<string, Set<string>>();
-  for (const source of sources.filter(({ path }) => isProduct(path) && path.endsWith('.ts'))) {
+  // The router dictates what the files of routes export.
+  const own = sources.filter(({ path }) => isProduct(path) && !path.startsWith('src/routes/'));
+  for (const source of own.filter(({ path }) => path.endsWith('.ts'))) {
     for (const name of exportedNames(source)) {
       const key = namespaceOf(source.path) + name;
       files.set(key, (files.get(key) ?? new Set()).add(source.path));

@@ -49,6 +49,12 @@ export const pagesByRoute: Readonly<Record<string, readonly SitePage[]>> = {
   ],
   explore: [{ address: '/explore', title: /^Explore/ }],
   generals: [{ address: '/generals', title: /^Three generals/ }],
+  'guides/[[id]]': [
+    { address: '/guides', title: /^Guides/ },
+    { address: '/guides/first-workshop', title: /^Your first workshop/ },
+    { address: '/guides/hosting', title: /^Hosting Synod/ },
+    missing('guide', '/guides/unknown'),
+  ],
   learn: [{ address: '/learn', title: /^Learn/ }],
   'lessons/[id]/[...step]': [
     { address: '/lessons/who-takes-over', title: /^Who takes over/, isTool: true },
@@ -77,6 +83,7 @@ export const pagesByRoute: Readonly<Record<string, readonly SitePage[]>> = {
     { address: '/scenarios/raft/figure-8', title: /^Figure 8/, isTool: true },
     missing('scenario', '/scenarios/raft/unknown'),
   ],
+  search: [{ address: '/search?q=quorum', title: /^Search/, text: 'The best matches' }],
   'tabs/[...ticket]': [{ address: '/tabs/group/Ben', title: /^This tab has no room/ }],
   'watch/[code]': [{ address: '/watch/ZZZZZZ', title: /^There is no room with this code/ }],
 };

@@ -47,15 +47,8 @@ test('a visitor comes back to where they stopped, and a lesson ends with the nex
   await expect(page.getByText(/^0 of \d+ lessons done$/)).toBeVisible();
 });
 
-test('an engineer finds the lessons on view changes, and the things to explore', async ({
-  page,
-}) => {
+test('an engineer finds the things to explore', async ({ page }) => {
   await page.goto('/#/learn');
-  await page.getByRole('searchbox', { name: 'Search the lessons' }).fill('view change');
-  await expect(page.getByText('2 lessons found.')).toBeVisible();
-  await expect(page.getByRole('link', { name: 'View change in PBFT' })).toBeVisible();
-  await expect(page.getByRole('link', { name: 'Multi-Paxos' })).toHaveCount(0);
-
   const ways = page.getByRole('navigation', { name: 'Ways to learn' }).getByRole('link');
   await expect(ways).toHaveText([/^Lessons\s+Guided/, /^Explore\s+Free/]);
   await ways.last().click();

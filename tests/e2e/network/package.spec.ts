@@ -126,6 +126,12 @@ for (const [source, install, tag] of [
       const [line] = await once(server.stdout, 'data');
       const url = `http://localhost:${JSON.parse(String(line)).port}/`;
 
+      await page.goto(url);
+      await page.getByRole('link', { name: 'Guides' }).click();
+      await page.getByRole('searchbox').fill('first workshop');
+      await page.getByRole('searchbox').press('Enter');
+      await expect(page.getByRole('heading', { name: 'The day before' })).toBeVisible();
+
       await commitInDemo(page, url, 'raft', async () => {
         copyFileSync(await saveRun(page), join(folder, 'raft.run.gz'));
       });

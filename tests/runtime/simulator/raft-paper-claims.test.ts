@@ -1,4 +1,4 @@
-/** Claims of the paper that need a whole cluster. protocols/raft/PAPER.md lists the tests of the others. */
+/** Claims of the paper that need a whole cluster. */
 import { expect, test } from 'vitest';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { quietWorld, type ScriptStep } from '#protocols/shared/checking/schedule.ts';

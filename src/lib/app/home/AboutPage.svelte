@@ -95,6 +95,10 @@
     </section>
   {/each}
   <section>
+    <h2><Text value="Security" /></h2>
+    <p><a href="#/guides/security">What a guest, a stranger and the server can do</a></p>
+  </section>
+  <section>
     <h2><Text value="Licence" /></h2>
     <p>
       <a href="licences.txt" rel="external">Our licence, and those of the libraries</a>

@@ -3,6 +3,7 @@
   import { page } from '$app/state';
   import type { RoomsScreenActions } from '#ui/screens/entry/entry-actions.ts';
   import RoomsScreen from '#ui/screens/entry/RoomsScreen.svelte';
+  import { currentAnchor } from '#ui/base/site/anchor.ts';
   import NoticePage from '#ui/base/site/NoticePage.svelte';
   import type { App } from '#app/shell/app.svelte.ts';
   import { getAppContext } from '#app/shell/app-context.ts';
@@ -68,6 +69,6 @@
     offersCheck={app?.waitsForOwnServer ?? false}
     busy={app?.busy ?? waiting}
     {brings}
-    anchor={page.url.hash.split('#')[2] ?? ''}
+    anchor={currentAnchor()}
   />
 {/if}

@@ -9,6 +9,7 @@
   import Menu from '#ui/base/kit/overlays/Menu.svelte';
   import MenuGroup from '#ui/base/kit/overlays/MenuGroup.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import { getPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
   import SplitButton from '#ui/screens/groups/SplitButton.svelte';
@@ -62,6 +63,7 @@
       <LessonPicker bind:this={picker} {loader} members={view.members} quiet />
       {#if lessons}<ResultsButton {lessons} />{/if}
       <RemoteButton header={view.header} {actions} {seatChoice} />
+      <GuideLink to="first-workshop#when-something-fails" />
     </MenuGroup>
     <MenuGroup title="The room">
       <PeopleButton />

@@ -4,6 +4,7 @@
   import Menu from '#ui/base/kit/overlays/Menu.svelte';
   import ThemeToggle from '#ui/base/kit/controls/ThemeToggle.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import PrivateDemoNote from '#ui/panels/facilitator/PrivateDemoNote.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
@@ -85,6 +86,7 @@
       {#if onSeat && !header.facilitator}
         <button type="button" onclick={onSeat}><Icon name="person" />Take a seat</button>
       {/if}
+      <GuideLink to="leading-a-workshop#groups-everybody-runs-a-replica" />
       <ThemeToggle isTool />
       <button type="button" onclick={actions.leave}><Icon name="out" />Leave the room</button>
     </Menu>

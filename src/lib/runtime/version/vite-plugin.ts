@@ -1,7 +1,7 @@
 /**
  * Vite plugins that write two lists of the build's files:
- * - Files that the offline copy fetches only on first use, which cuts it from 4.8 MB to 2.5 MB (gzip). These are the
- * editor, TypeScript, the judge, the sandbox, and libsodium, which over https only older browsers need.
+ * - Files that the offline copy fetches only on first use, which halves it. These are the editor, TypeScript, the judge,
+ * the sandbox, the search, and libsodium, which over https only older browsers need.
  * - Files that a member of a room needs, by part. Tabs prefetch them.
  */
 import { posix } from 'node:path';
@@ -11,7 +11,7 @@ import { memberFilesPathOf, type MemberFiles } from './member-files.ts';
 
 /** Lazy imports of these modules load on demand. Modules that other code imports statically stay in the offline copy. */
 const onDemand =
-  /\/src\/(routes\/code|lib\/(runtime\/sandbox|features\/own-code))\/|\/watched-sandbox\.ts$|\/libsodium-wrappers\//;
+  /\/src\/(routes\/code|lib\/(runtime\/sandbox|features\/own-code))\/|\/(watched-sandbox|site-index)\.ts$|\/libsodium-wrappers\//;
 
 /** Whether a chunk is loaded only on demand. SvelteKit wraps each page, so all modules of a page's chunk are checked. */
 function isOnDemandEntry({ facadeModuleId, moduleIds }: Rolldown.OutputChunk): boolean {

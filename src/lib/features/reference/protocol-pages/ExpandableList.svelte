@@ -9,13 +9,14 @@
     /** The plural noun for the items, such as `lies`. */
     readonly noun: string;
     readonly row: Snippet<[Item]>;
+    readonly startsOpen?: boolean;
   }
-  const { items, noun, row }: Props = $props();
+  const { items, noun, row, startsOpen = false }: Props = $props();
 
   const firstCount = 4;
   /** Collapse the list only if that hides at least two items, since the button takes as much space as one. */
   const isLong = $derived(items.length > firstCount + 1);
-  let isOpen = $state(false);
+  let isOpen = $derived(startsOpen);
 </script>
 
 <ul>

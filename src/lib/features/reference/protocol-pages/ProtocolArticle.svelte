@@ -1,7 +1,9 @@
 <script lang="ts">
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
+  import { scrollIfAnchor } from '#ui/base/site/anchor.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { ProtocolArticleData } from './article.ts';
+  import { usesAnchor } from './groups.ts';
   import MessageFlowFigure from './MessageFlowFigure.svelte';
   import LinkList from './LinkList.svelte';
   import RuleList from './RuleList.svelte';
@@ -53,7 +55,7 @@
   <RuleList choice={guide.rules} />
 {/if}
 
-<h2>Where it is used</h2>
+<h2 id={usesAnchor} {@attach scrollIfAnchor}>Where it is used</h2>
 {#if realWorldUses.length > 0}
   <ul class="uses">
     {#each realWorldUses as { system, usage, sources } (system)}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { RuleSelection } from '#protocols/shared/contract/display/guide.ts';
+  import { currentAnchor, scrollIfAnchor } from '#ui/base/site/anchor.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { loadProtocolRules } from '#ui/cluster/diagram/rule-text.ts';
   import type { ReadmeRule } from '#ui/cluster/diagram/readme-rules.ts';
@@ -12,7 +13,7 @@
 </script>
 
 {#snippet row({ id, text, code }: ReadmeRule)}
-  <div>
+  <div {id} class={{ 'wash-ok': id === currentAnchor() }} {@attach scrollIfAnchor}>
     <strong class="mono soft" translate="no">{id}</strong>
     <p><Text value={sentence(text)} /></p>
     {#if code}<code class="soft" translate="no">{code}</code>{/if}
@@ -22,7 +23,10 @@
 {#await loadProtocolRules(choice)}
   <p role="status">Loading…</p>
 {:then rules}
-  <section class="surface"><ExpandableList items={rules} noun="rules" {row} /></section>
+  {const startsOpen = $derived(rules.some(({ id }) => id === currentAnchor()))}
+  <section class="surface">
+    <ExpandableList items={rules} noun="rules" {row} {startsOpen} />
+  </section>
 {:catch}
   <p role="alert">The rules did not load.</p>
 {/await}

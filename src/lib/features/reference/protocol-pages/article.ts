@@ -97,7 +97,7 @@ function mistakeLinks({ protocol, bugs, scenarios }: AnyHarness): ArticleLink[] 
     const { name, title, seenIn, scripts } = bug;
     const scenario = scenarios.find(({ versions }) => versions[0]?.bug === name);
     const run = scenario?.name ?? (scripts.length > 0 ? name : null);
-    // Remove "classic mistake N": the number refers to a README table that this page does not show.
+    // Remove "classic mistake N": this page does not number the mistakes.
     const origin = seenIn.replace(/; classic mistake \d+/, '');
     const link = {
       href: run

@@ -30,6 +30,9 @@ export const protocolGroups: readonly ProtocolGroup[] = [
 
 export const protocolAddress = (name: ProtocolName): string => `#/protocols/${name}`;
 
+/** The anchor of *Where it is used* on a protocol's page. */
+export const usesAnchor = 'uses';
+
 /** The cluster that *Try alone* starts, with a leader if the protocol has one, and a liar if it tolerates one. */
 export function clusterSketchOf(family: ProtocolFamily): ClusterSketchData {
   const { terms } = protocolNamed(family.forms[0].name);

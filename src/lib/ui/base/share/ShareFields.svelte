@@ -1,6 +1,7 @@
 <script lang="ts">
   import { getShareUrl } from '#ui/base/addresses/site-address-context.ts';
   import CopyField from '#ui/base/kit/controls/CopyField.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import { embedIframeHtml } from './share-links.ts';
 
   /** Two fields to copy for sharing a page: its link, and the HTML of an iframe that embeds it. */
@@ -22,3 +23,4 @@
     text={embedIframeHtml(location.href, hash, title)}
   />
 {/key}
+<GuideLink to="embedding" title="Embedding Synod" />

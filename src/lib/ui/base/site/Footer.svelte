@@ -22,6 +22,7 @@
 <footer class="small soft">
   <div class="page-width">
     <nav class="wrap" aria-label="More">
+      <a href="#/guides">Guides</a>
       <a href="#/preflight">Check this device</a>
       <a href="#/rooms#saved-run">Play a saved run</a>
       <a href="#/about">About</a>

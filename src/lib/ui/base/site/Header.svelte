@@ -27,8 +27,11 @@
         </a>
       {/each}
     </nav>
+    <a class="search button quiet" href="#/search" aria-label="Search">
+      <Icon name="search" /><span>Search</span>
+    </a>
     <ThemeToggle />
-    <a class="button" href="#/rooms#code"><Icon name="qr" size={16} />Join a room</a>
+    <a class="join button" href="#/rooms#code"><Icon name="qr" size={16} />Join a room</a>
   </div>
 </header>
 
@@ -57,6 +60,10 @@
 
   .wide {
     width: 100%;
+  }
+
+  .search {
+    padding-inline: var(--s3);
   }
 
   .home,
@@ -95,8 +102,18 @@
       inset 0 -1px var(--ink);
   }
 
+  @media (--not-wide) {
+    .search span {
+      display: none;
+    }
+  }
+
   /* The links get a line of their own, so that they also fit in a language with longer words. */
   @media (--narrow) {
+    div {
+      gap: 0;
+    }
+
     .home {
       margin-right: auto;
     }
@@ -116,6 +133,12 @@
       flex: auto;
       min-height: var(--touch);
       padding-inline: var(--s1);
+    }
+  }
+
+  @media (--very-narrow) {
+    .join :global(svg) {
+      display: none;
     }
   }
 </style>

@@ -5,7 +5,8 @@
   import { siteSections } from './sections.ts';
 
   /** The page for an unknown address. It does not echo the address, which is untrusted input. */
-  const { what }: { readonly what: 'page' | 'lesson' | 'protocol' | 'scenario' } = $props();
+  const { what }: { readonly what: 'page' | 'lesson' | 'protocol' | 'scenario' | 'guide' } =
+    $props();
 </script>
 
 <Page

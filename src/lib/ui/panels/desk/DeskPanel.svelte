@@ -3,6 +3,7 @@
   import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import DeskList from './DeskList.svelte';
   import type { DeskPanelActions, DeskPanelView } from './desk-panel-view.ts';
@@ -157,6 +158,7 @@
       <div class="message hint small soft stack">
         <p>Press a message to read it, and to send a changed copy.</p>
         <p>To change a message before it leaves, choose its kind under <b>Stop&nbsp;at</b>.</p>
+        <GuideLink to="message-desk" title="The message desk" />
       </div>
     {/if}
   </div>

@@ -6,6 +6,7 @@
   import ThemeToggle from '#ui/base/kit/controls/ThemeToggle.svelte';
   import { isEmbedded } from '#ui/base/share/embed-context.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
 
   /** The menu of a `TopBar`. Its last group holds the items that affect only this screen. */
   interface Props {
@@ -19,9 +20,11 @@
     readonly screenItems?: Snippet;
     /** Opens the legend. Omit it on screens that draw no cluster. */
     readonly onLegend?: () => void;
+    /** The guide to this screen, as in `GuideLink`. These screens have no footer that would lead there. */
+    readonly guide: string;
     readonly onLeave: () => void;
   }
-  const { label, waiting = 0, children, screenItems, onLegend, onLeave }: Props = $props();
+  const { label, waiting = 0, children, screenItems, onLegend, guide, onLeave }: Props = $props();
 </script>
 
 <Menu {label} icon="menu" {waiting}>
@@ -33,6 +36,7 @@
         <Icon name="help" />Legend
       </button>
     {/if}
+    <GuideLink to={guide} />
     <ThemeToggle isTool />
     {#if !isEmbedded()}
       <button type="button" onclick={onLeave}>

@@ -5,6 +5,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import { maskText, type PeopleSheetView, type PersonView } from './people-view.ts';
   import DoorControls from './DoorControls.svelte';
   import HallGuestList from './HallGuestList.svelte';
@@ -144,6 +145,7 @@
     </div>
   </div>
   {#if isHallLast}{@render hallGuests()}{/if}
+  <GuideLink to="security#if-somebody-disturbs-your-room" title="If somebody disturbs your room" />
 </Sheet>
 
 <style>

@@ -6,6 +6,7 @@
   import { downloadFile } from '#ui/base/kit/download.ts';
   import ShareFields from '#ui/base/share/ShareFields.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import { timelineFrameDigest } from './timeline-frame.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
 
@@ -72,3 +73,4 @@
 <p class="small soft">
   To play the file, run <code translate="no">synod simulate --script FILE</code>.
 </p>
+<GuideLink to="command-line" title="The command line" />

@@ -74,7 +74,12 @@
   {#snippet tools()}
     {#if wide.current}{@render mainTools()}{/if}
     {#if isEmbedded()}<OpenInSynod />{/if}
-    <BarMenu label="Menu" onLegend={() => onSheet('legend')} onLeave={onClose}>
+    <BarMenu
+      label="Menu"
+      guide="simulated-cluster"
+      onLegend={() => onSheet('legend')}
+      onLeave={onClose}
+    >
       <MenuGroup title="The cluster">
         {#if !wide.current}{@render mainTools()}{/if}
         {#if !wide.current && onKeepWriting}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import RunFileLoader from '#ui/screens/saved-run/RunFileLoader.svelte';
   import type { SavedRoom } from '#ui/screens/saved-run/saved-room.svelte.ts';
   import ActionCard from './ActionCard.svelte';
@@ -76,16 +77,19 @@
       </li>
     </ol>
     <NameForm id="lecturer" button="Start the workshop" {busy} onName={onStartWorkshop} />
+    <GuideLink to="first-workshop" title="Your first workshop" />
   </ActionCard>
 {:else if shown === 'rendezvous' && rendezvous}
   <ActionCard id="rendezvous" icon="link" title={titles.rendezvous}>
     <RendezvousPicker {rendezvous} />
+    <GuideLink to="hosting" title="Hosting Synod" />
   </ActionCard>
 {/if}
 <!-- This card stays mounted while hidden, because a file may be dropped anywhere on the page. -->
 <div hidden={shown !== 'saved-run'} onchangecapture={() => show('saved-run')}>
   <ActionCard id="saved-run" icon="record" title="Saved runs">
     <RunFileLoader onShow={onShowRun} />
+    <GuideLink to="leading-a-workshop#saving-a-run" title="Saving a run" />
   </ActionCard>
 </div>
 

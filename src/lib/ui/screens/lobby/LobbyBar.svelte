@@ -66,7 +66,7 @@
     {#if header.facilitator && wide.current}<SplitButton />{/if}
     {#if header.facilitator}{@render lessonButtons()}{/if}
     <PeopleButton />
-    <BarMenu label="Room" {screenItems} onLeave={actions.leave}>
+    <BarMenu label="Room" guide="leading-a-workshop" {screenItems} onLeave={actions.leave}>
       {#if header.facilitator}
         <MenuGroup title="A workshop">
           {@render menuItems()}

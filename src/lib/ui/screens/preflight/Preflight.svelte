@@ -3,6 +3,7 @@
   import { DeviceCheck } from './device-check.svelte.ts';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
 
   /** The page that checks whether this device can run a replica, and suggests a remedy for each problem. */
   const preflight = new DeviceCheck();
@@ -56,6 +57,7 @@
       table of round trips.
     </p>
   </div>
+  <GuideLink to="browsers" title="Browsers" />
 </Page>
 
 <style>

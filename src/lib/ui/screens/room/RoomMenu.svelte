@@ -49,6 +49,7 @@
 
 <BarMenu
   label="Room"
+  guide="leading-a-workshop#a-room-without-a-lesson"
   waiting={seatTransfers.length + behindPeople}
   onLegend={() => onSheet('legend')}
   onLeave={actions.leave}

@@ -102,7 +102,12 @@
         </div>
         {#snippet tools()}
           {#if !phone.current}{@render carryOn()}{/if}
-          <BarMenu label="Menu" onLegend={() => (showsLegend = true)} onLeave={onClose}>
+          <BarMenu
+            label="Menu"
+            guide="leading-a-workshop#saving-a-run"
+            onLegend={() => (showsLegend = true)}
+            onLeave={onClose}
+          >
             {#if phone.current}<MenuGroup title="The run">{@render carryOn()}</MenuGroup>{/if}
           </BarMenu>
         {/snippet}

@@ -6,7 +6,6 @@ import {
   courseParts,
   shortPathEntries,
   practiceLinks,
-  searchCourse,
 } from '#features/workshop/ui/learn/contents.ts';
 import { shortPathLessons } from '#features/workshop/ui/learn/course.ts';
 import { explorations } from '#features/workshop/ui/learn/explorations.ts';
@@ -15,10 +14,6 @@ import { pagesByRoute } from '../../../../e2e/helpers/pages.ts';
 import { nonEmpty } from '../../../../setup/present.ts';
 
 const chapters = courseParts.flatMap((part) => part.chapters);
-const idsFound = (query: string) =>
-  searchCourse(query)
-    .flatMap((part) => part.chapters)
-    .flatMap((chapter) => chapter.lessons.map(({ id }) => id));
 
 test('every lesson stands in one chapter, and no chapter is empty', () => {
   expect(chapters.flatMap((chapter) => chapter.lessons)).toEqual(lessons);
@@ -37,15 +32,6 @@ test('every link for engineers leads to a lesson', () => {
   expect(lessons.map(lessonAddress)).toEqual(
     expect.arrayContaining(practiceLinks.map(({ href }) => href)),
   );
-});
-
-test('the search finds lessons by subject, protocol and product, and leaves no empty heading', () => {
-  expect(idsFound(' View CHANGE')).toEqual(['whose-log', 'only-one-saw-it']);
-  expect(idsFound('FLP')).toEqual(['keep-them-from-deciding']);
-  expect(idsFound('honeybadger')).toContain('nobody-to-slow-down');
-  expect(idsFound('NATS')).toContain('the-disk-that-lied');
-  expect(searchCourse('')).toEqual(courseParts);
-  expect(searchCourse('no-such-word')).toEqual([]);
 });
 
 test('everything to explore is a page of the site', () => {

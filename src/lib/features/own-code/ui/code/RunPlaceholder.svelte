@@ -1,4 +1,9 @@
-<!-- Shown while there is no run to display. It explains how to get one. -->
+<script lang="ts">
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
+
+  /** Shown while there is no run to display. It explains how to get one. */
+</script>
+
 <ol>
   <li>
     <strong>Write</strong>
@@ -16,6 +21,10 @@
       A run that fails appears here, with your variables and the lines that ran in each step. After
       an edit, it plays again.
     </span>
+  </li>
+  <li>
+    <GuideLink to="writing-code" title="Writing your own Raft" />
+    <GuideLink to="judging-a-course" title="Judging a course" />
   </li>
 </ol>
 

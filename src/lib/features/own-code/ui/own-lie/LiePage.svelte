@@ -4,6 +4,7 @@
   import Header from '#ui/base/site/Header.svelte';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import { lieChallenges } from './challenges.ts';
   import SimulatedLieEditor from './SimulatedLieEditor.svelte';
   import {
@@ -59,6 +60,7 @@
         {/each}
       </nav>
       <a class="small soft" href="#/code"><Text value="Or write a Raft" /></a>
+      <GuideLink to="writing-code#your-own-lie" title="Your own lie" />
       {#if !linked}
         <p class="small tone-fail" role="alert">
           The link is damaged or too long. This is your own text.

@@ -20,6 +20,7 @@
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import SideBySideTable from './SideBySideTable.svelte';
   import SingleDecisionTable from './SingleDecisionTable.svelte';
 
@@ -139,6 +140,7 @@
   <Disclosure look="boxed" title="Protocols without clients" summary="single decisions.">
     <SingleDecisionTable {nodes} />
   </Disclosure>
+  <GuideLink to="measurements" title="Measurements" />
 </Page>
 
 <style>

@@ -1,5 +1,7 @@
 <script lang="ts">
   import ClusterSketch from '#ui/base/kit/graphics/ClusterSketch.svelte';
+  import SiteSearch from '#ui/base/search/SiteSearch.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { explorations } from './explorations.ts';
@@ -7,21 +9,24 @@
 </script>
 
 <Page title="Explore consensus" section="learn">
-  <LearnTabs current="#/explore" />
-  <ul>
-    {#each Object.values(explorations) as { title, subject, text, href, sketch } (href)}
-      <li>
-        <a class="surface row loose" {href}>
-          <ClusterSketch {sketch} size={80} />
-          <span class="words">
-            <strong><Text value={title} /></strong>
-            <span class="small"><Text value={subject} /></span>
-            <span class="small soft"><Text value={text} /></span>
-          </span>
-        </a>
-      </li>
-    {/each}
-  </ul>
+  <SiteSearch>
+    <LearnTabs current="#/explore" />
+    <ul>
+      {#each Object.values(explorations) as { title, subject, text, href, sketch } (href)}
+        <li>
+          <a class="surface row loose" {href}>
+            <ClusterSketch {sketch} size={80} />
+            <span class="words">
+              <strong><Text value={title} /></strong>
+              <span class="small"><Text value={subject} /></span>
+              <span class="small soft"><Text value={text} /></span>
+            </span>
+          </a>
+        </li>
+      {/each}
+    </ul>
+    <GuideLink to="things-to-try" title="Things to try" />
+  </SiteSearch>
 </Page>
 
 <style>

@@ -2,7 +2,6 @@
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { shortPathLessons } from './course.ts';
 import { explorations, type ExploreLink } from './explorations.ts';
-import { matchesQuery, searchTextsOf } from './search.ts';
 import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
@@ -90,17 +89,6 @@ export const courseParts: readonly CoursePart[] = [
   { title: 'When replicas lie', chapters: allChapters.slice(7, 11) },
   { title: 'In practice', chapters: allChapters.slice(11) },
 ];
-
-/** The course with only the lessons that have every word of `query`. No part and no chapter is empty. */
-export function searchCourse(query: string): readonly CoursePart[] {
-  const isFound = (lesson: Lesson) => matchesQuery(searchTextsOf(lesson), query);
-  return courseParts.flatMap((part) => {
-    const chapters = part.chapters
-      .map((chapter) => ({ ...chapter, lessons: chapter.lessons.filter(isFound) }))
-      .filter((chapter) => chapter.lessons.length > 0);
-    return chapters.length > 0 ? { ...part, chapters } : [];
-  });
-}
 
 const [writes, takeover, crashes, liar, conspiracy] = shortPathLessons;
 const five = { seats: 5, leaders: [0] };

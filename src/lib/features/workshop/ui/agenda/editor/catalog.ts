@@ -3,7 +3,8 @@ import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { agendaLimits, type AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
-import { matchesQuery, searchTextsOf } from '#features/workshop/ui/learn/search.ts';
+import type { Lesson } from '#features/workshop/lessons/lesson.ts';
+import { lessonProtocolsOf } from '#features/workshop/lessons/lesson-run.ts';
 import { itemTitleOf, lessonOfItem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 import { agendaItemInfo, type AgendaItemInfo } from '../item-info.ts';
 
@@ -49,6 +50,22 @@ export async function loadScenarioCatalog(): Promise<readonly CatalogGroup[]> {
   });
   return (await Promise.all(groups)).flat();
 }
+
+/** Whether each word of `query` occurs in one of `texts`, in any case. An empty query matches all. */
+function matchesQuery(texts: readonly string[], query: string): boolean {
+  const text = texts.join(' ').toLowerCase();
+  const words = query.toLowerCase().split(/\s+/);
+  return words.every((word) => text.includes(word));
+}
+
+const searchTextsOf = (lesson: Lesson): readonly string[] => [
+  lesson.title,
+  lesson.subject,
+  lesson.goal,
+  chapterTitles[lesson.chapter] ?? '',
+  ...lessonProtocolsOf(lesson).map((name) => protocolNamed(name).title),
+  ...(lesson.realCase?.systems.map(({ product }) => product) ?? []),
+];
 
 /** The entries that have every word of `query`. No group is empty. */
 export function searchCatalog(

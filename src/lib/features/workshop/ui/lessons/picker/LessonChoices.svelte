@@ -11,6 +11,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import type { LobbyMember } from '#ui/cluster/model/members.ts';
   import {
     agendaProblem,
@@ -148,6 +149,7 @@
       <a href="#/agendas" target="_blank">Make or change an agenda</a>
       <span class="soft">in a new tab. It then appears here.</span>
     </p>
+    <GuideLink to="leading-a-workshop" title="Leading a workshop" />
     <Disclosure title="Open a link or a file">
       <OpenAgendaForm onOpen={open} />
     </Disclosure>

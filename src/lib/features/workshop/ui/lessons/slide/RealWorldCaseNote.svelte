@@ -1,5 +1,6 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import type { RealWorldCase } from '#features/workshop/lessons/real-world-case.ts';
 
   /** Shows a lesson's real-world case: what happened, how the lesson's model differs, and the sources. */
@@ -30,6 +31,7 @@
       </li>
     {/each}
   </ul>
+  <GuideLink to="incidents" title="Real incidents" />
 </div>
 
 <style>

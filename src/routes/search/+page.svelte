@@ -1,0 +1,5 @@
+<script lang="ts">
+  import SearchPage from '#app/search/SearchPage.svelte';
+</script>
+
+<SearchPage />

@@ -14,7 +14,6 @@
   import PrivateDemoNote from '#ui/panels/facilitator/PrivateDemoNote.svelte';
   import BlankWall from '#ui/panels/people/BlankWall.svelte';
   import { setPeopleSheetOpener } from '#ui/panels/people/people-sheet-context.ts';
-  import PeopleSheet from '#ui/panels/people/PeopleSheet.svelte';
   import PairingSheet from '#ui/panels/people/PairingSheet.svelte';
   import RollCallForm from '#ui/panels/people/RollCallForm.svelte';
   import RollCallSheet from '#ui/panels/people/RollCallSheet.svelte';
@@ -113,6 +112,7 @@
   const flooding = $derived(view?.people.all.filter(({ flood }) => flood).length ?? 0);
   const hands = $derived(view && !view.hall.isInLesson ? view.hall.hands.length : 0);
   const open = () => (isPeopleOpen = true);
+  const closePeople = () => (isPeopleOpen = false);
   setPeopleSheetOpener(() => (isFacilitator ? { open, waiting, flooding, hands } : null));
 
   const { groups } = $derived(screens);
@@ -282,8 +282,19 @@
     />
   {/if}
   <PairingSheet pairing={view.header.facilitation.pairing} onClose={room.endPairing} />
-  {#if isPeopleOpen && isFacilitator}
-    <PeopleSheet {view} actions={room} isOnWall={isBlank} onClose={() => (isPeopleOpen = false)} />
+  {#if isFacilitator}
+    <!-- Guests never need this sheet. A facilitator loads it before the press, when the server may be gone. -->
+    {#await import('#ui/panels/people/PeopleSheet.svelte') then { default: PeopleSheet }}
+      {#if isPeopleOpen}
+        <PeopleSheet {view} actions={room} isOnWall={isBlank} onClose={closePeople} />
+      {/if}
+    {:catch}
+      {#if isPeopleOpen}
+        <Sheet title="People" onClose={closePeople}>
+          <p role="alert">This did not load. Check your network, and reload.</p>
+        </Sheet>
+      {/if}
+    {/await}
   {/if}
   {#if isSplitSheetOpen && isFacilitator}
     {#await import('#ui/screens/groups/SplitSheet.svelte') then { default: SplitSheet }}

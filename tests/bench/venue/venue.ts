@@ -1,5 +1,4 @@
 /** `npm run lab -- bench venue`: simulated rooms at the venue `classroom`. README.md explains each figure. */
-import { readFileSync } from 'node:fs';
 import { parseChoiceOption } from '#cli/options.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
@@ -155,12 +154,6 @@ const seatsBySituation: Partial<Record<SituationName, readonly number[]>> = {
   crash: [7, 13, 25],
 };
 
-/** By `situation protocol seats figure`: the figures of seeds 1 to 3. */
-const before = JSON.parse(readFileSync(new URL('before.json', import.meta.url), 'utf8')) as Record<
-  string,
-  string[]
->;
-
 async function figuresOf(situation: SituationName, setup: ClassSetup): Promise<Figures> {
   try {
     return await situations[situation](setup);
@@ -182,14 +175,12 @@ async function* rowsOf(
     runs.push(await figuresOf(situation, { protocol, seats, seed }));
   }
   for (const figure of new Set(runs.flatMap((run) => Object.keys(run)))) {
-    const old = before[`${situation} ${protocol} ${seats} ${figure}`];
     yield {
       situation,
       protocol,
       seats,
       figure,
       'by seed': runs.map((run) => run[figure] ?? '-').join(' / '),
-      'before (recorded)': seeds.map((seed) => old?.[seed - 1] ?? '-').join(' / '),
     };
   }
 }

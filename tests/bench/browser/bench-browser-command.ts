@@ -90,6 +90,21 @@ const benchmarks = () => [
     .addOption(repeat())
     .action(running((run) => run.measureGroup)),
 
+  benchmark('room-waits', 'The waiting times in a room, and for its saved run', {
+    details:
+      'One person and bots start a cluster, and write. Then it times the desk, a picture, a guest who joins, saving, and a change of protocol; and for the saved files “Watch this room”, replay and verify.',
+    example: 'npm run lab -- bench-browser room-waits --protocol pbft --writes 100',
+  })
+    .addOption(protocol())
+    .addOption(integersOption('--seats <counts>', 'sizes of the cluster (default: 4)', [4, 16]))
+    .addOption(integersOption('--writes <counts>', 'before the rest (default: 100,1000)', [1, 1e5]))
+    .addOption(repeat())
+    .action(running((run) => run.measureRoomWaits)),
+
+  benchmark('tool-waits', 'The waiting times of the search, the judge and simulate')
+    .addOption(repeat())
+    .action(running((run) => run.measureToolWaits)),
+
   benchmark('home', 'The first page, while its cluster runs and while it rests')
     .addOption(repeat())
     .action(running((run) => run.measureHome)),

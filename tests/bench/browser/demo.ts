@@ -15,14 +15,8 @@ import {
   type DemoProtocol,
 } from '../../e2e/helpers/demo.ts';
 import { launchChromium } from './bench-tabs.ts';
-import { median, type BenchRoundOptions, type ResultRow } from './rounds.ts';
+import { median, secondsOf, type BenchRoundOptions, type ResultRow } from './rounds.ts';
 import { cpuPercentPerPage } from './processor-time.ts';
-
-async function secondsOf(work: () => Promise<unknown>): Promise<number> {
-  const startedAt = performance.now();
-  await work();
-  return (performance.now() - startedAt) / 1_000;
-}
 
 /** Calls `measure` with the tabs of a new demo, and the seconds from the press until all of them showed a commit. */
 async function withDemo(

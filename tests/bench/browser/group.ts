@@ -12,7 +12,7 @@ import { buttonNamed, press, setKeepWriting } from '../../e2e/helpers/room.ts';
 import { chromiumLaunchOptions } from '../../setup/chromium.ts';
 import { present } from '../../setup/present.ts';
 import { cpuPercentPerPage } from './processor-time.ts';
-import { median, type BenchRoundOptions, type ResultRow } from './rounds.ts';
+import { median, type ResultRow } from './rounds.ts';
 
 export const groupProtocols = ['raft', 'pbft'] as const;
 type GroupProtocol = (typeof groupProtocols)[number];
@@ -104,7 +104,7 @@ async function measurePhones(phones: readonly Phone[]): Promise<ResultRow> {
 }
 
 /** The wall has its own browser, so that its processor time does not count. */
-async function measureGroup(url: string, protocol: GroupProtocol): Promise<ResultRow> {
+export async function benchGroup(url: string, protocol: GroupProtocol): Promise<ResultRow> {
   const args = [...chromiumLaunchOptions.args, '--host-resolver-rules=MAP synod.test 127.0.0.1'];
   const launch = () => chromium.launch({ ...chromiumLaunchOptions, args });
   const [ofWall, ofPhones] = await Promise.all([launch(), launch()]);
@@ -121,18 +121,4 @@ async function measureGroup(url: string, protocol: GroupProtocol): Promise<Resul
   } finally {
     await Promise.all([ofWall.close(), ofPhones.close()]);
   }
-}
-
-export async function benchGroup(
-  url: string,
-  protocol: GroupProtocol,
-  { repeat, done }: Pick<BenchRoundOptions, 'repeat' | 'done'>,
-): Promise<ResultRow> {
-  const figures: Record<string, number[]> = {};
-  for (let round = 1; round <= repeat; round++) {
-    for (const [name, value] of Object.entries(await measureGroup(url, protocol)))
-      (figures[name] ??= []).push(value);
-    done(round);
-  }
-  return Object.fromEntries(Object.entries(figures).map(([name, all]) => [name, median(all)]));
 }

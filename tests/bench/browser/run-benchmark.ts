@@ -14,7 +14,8 @@ import { attackNames } from './hall/attacks.ts';
 import { benchHostileKeys, missedHostileTargets } from './hall/bench-hostile.ts';
 import { benchHomePage } from './home.ts';
 import { benchLongLife, type LongLifeOptions } from './long-life.ts';
-import type { BenchRoundOptions, ResultRow } from './rounds.ts';
+import { mediansOf, type BenchRoundOptions, type ResultRow } from './rounds.ts';
+import { timeRoom, timeTools } from './waits.ts';
 
 interface Result {
   /** The protocol, or the name of the benchmark. */
@@ -132,8 +133,34 @@ export async function* measureGroup(
   const n = groupNames.length;
   for (const protocol of chosenProtocols(options, groupProtocols)) {
     const done = showRepetitions(protocol, n, repeat);
-    yield { of: protocol, n, row: await benchGroup(url, protocol, { repeat, done }) };
+    yield {
+      of: protocol,
+      n,
+      row: await mediansOf(() => benchGroup(url, protocol), { repeat, done }),
+    };
   }
+}
+
+interface WaitOptions extends Repeated, Pick<RoomOptions, 'protocol'> {
+  readonly seats?: readonly number[];
+  readonly writes?: readonly number[];
+}
+
+export async function* measureRoomWaits(url: string, options: WaitOptions) {
+  const { repeat, seats: sizes = [4], writes: lengths = [100, 1_000] } = options;
+  const rooms = chosenProtocols(options, mainProtocols).flatMap((protocol) =>
+    sizes.flatMap((seats) => lengths.map((writes) => ({ protocol, seats, writes }))),
+  );
+  for (const room of rooms) {
+    const of = `${room.protocol}, ${room.writes} writes`;
+    const done = showRepetitions(of, room.seats, repeat);
+    yield { of, n: room.seats, row: await mediansOf(() => timeRoom(url, room), { repeat, done }) };
+  }
+}
+
+export async function* measureToolWaits(url: string, { repeat }: Repeated) {
+  const done = showRepetitions('tools', 1, repeat);
+  yield { of: 'tools', n: 1, row: await mediansOf(() => timeTools(url), { repeat, done }) };
 }
 
 export async function* measureHome(url: string, { repeat }: Repeated) {

@@ -2,6 +2,7 @@
 import { protocolNamed } from '#protocols/registry.ts';
 import { printLine, processorTimeMs, showPercent } from './command-support.ts';
 import { readDataFile } from './read-file.ts';
+import { isValidSignature } from './signature-check.ts';
 import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
 import { facilitatorOfGenesisLine } from '#runtime/replay/verify/genesis-line.ts';
 import {
@@ -20,13 +21,14 @@ export async function runVerifyCommand(file: string, seconds: number): Promise<n
     throw new OverBudgetError(`${file} has more than ${formatThousands(linesMax)} lines.`);
   }
   const begun = processorTimeMs();
-  const findings = checkTranscript(lines, (line) => {
+  function spend(line: number): void {
     showPercent('Checking', line / lines.length);
     if (processorTimeMs() - begun <= 1_000 * seconds) return;
     throw new OverBudgetError(
       `${file} needs more than ${seconds} s. To allow more, add --seconds ${10 * seconds}.`,
     );
-  });
+  }
+  const findings = checkTranscript(lines, spend, isValidSignature);
   for (const line of reportOf(findings)) printLine(line);
   if (!findings.opening) return 2;
   if (findings.problems.length > 0) return 1;

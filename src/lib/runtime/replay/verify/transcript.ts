@@ -31,7 +31,10 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
+import {
+  verificationContextOf,
+  type SignatureCheck,
+} from '#runtime/room/accountability/verification-context.ts';
 import { formatVersionProblem, storedFormats } from '#runtime/version/formats.ts';
 import { genesisLineSchema, genesisProblem, type GenesisLine } from './genesis-line.ts';
 
@@ -74,6 +77,7 @@ const reasonCharactersMax = 300;
 export function checkTranscript(
   lines: Iterable<string>,
   spend: TranscriptProgressCallback = () => undefined,
+  isValid?: SignatureCheck,
 ): TranscriptFindings {
   let line = 0;
   let check: TranscriptChecker | null = null;
@@ -97,7 +101,7 @@ export function checkTranscript(
       check.add(line, value.json);
       continue;
     }
-    const opened = open(value.json, () => spend(line));
+    const opened = open(value.json, () => spend(line), isValid);
     if (typeof opened === 'string') return emptyFindings({ line, reason: opened });
     check = opened;
   }
@@ -124,7 +128,11 @@ function parse(text: string): { readonly json: unknown } | string {
   }
 }
 
-function open(value: unknown, spend: () => void): TranscriptChecker | string {
+function open(
+  value: unknown,
+  spend: () => void,
+  isValid?: SignatureCheck,
+): TranscriptChecker | string {
   const opening = v.safeParse(genesisLineSchema, value, { abortEarly: true });
   if (!opening.success) {
     const { type, version } = Object(value) as Readonly<Record<string, unknown>>;
@@ -136,7 +144,7 @@ function open(value: unknown, spend: () => void): TranscriptChecker | string {
   if (problem !== null) return problem;
   const { accountability, title } = protocolNamed(opening.output.genesis.protocol);
   if (!accountability) return `in ${title} nobody signs messages: there is nothing to check`;
-  return new TranscriptChecker(opening.output, accountability, spend);
+  return new TranscriptChecker(opening.output, accountability, spend, isValid);
 }
 
 function issueText(issue: v.BaseIssue<unknown>): string {
@@ -166,11 +174,16 @@ class TranscriptChecker {
   /** The evidence of unjudged lines. */
   readonly #accusations = new Map<string, Evidence>();
 
-  constructor(opening: GenesisLine, rules: Accountability, spend: () => void) {
+  constructor(
+    opening: GenesisLine,
+    rules: Accountability,
+    spend: () => void,
+    isValid?: SignatureCheck,
+  ) {
     this.#opening = opening;
     this.#rules = rules;
     this.#spend = spend;
-    const verification = verificationContextOf(opening.genesis);
+    const verification = verificationContextOf(opening.genesis, isValid);
     this.#verification = {
       ...verification,
       // One line may hold thousands of signatures, so the caller may abort before each one.

@@ -8,6 +8,7 @@ import * as v from 'valibot';
 import { isValidPossessionProof, createBlsShareSigner } from '#runtime/host/crypto/bls.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
+import type { SignatureCheck } from './verification-context.ts';
 
 const hex = (digits: number) => v.pipe(v.string(), v.regex(new RegExp(`^[0-9a-f]{${digits}}$`)));
 
@@ -43,8 +44,6 @@ export async function createShareKey(
 const validKeys = new Set<string>();
 const validKeysMax = 256;
 
-type IsSigned = (signature: string, text: string, publicKey: Uint8Array) => boolean;
-
 /**
  * Verifies that `shareKey` belongs to the member with this Ed25519 key. Resolves to an error message, or `null` if it
  * does. Yields to other work between the checks.
@@ -64,7 +63,7 @@ export async function shareKeyProblem(
 export function shareKeyProblemSync(
   publicKey: string,
   shareKey: ShareKey,
-  isSigned: IsSigned,
+  isSigned: SignatureCheck,
 ): string | null {
   return problemOf(publicKey, shareKey, () =>
     isSigned(shareKey.signature, shareKeyText(shareKey), hexToBytes(publicKey)),

@@ -13,8 +13,14 @@ import { BlsScheme } from '#runtime/host/crypto/bls.ts';
 import { ThresholdBls } from '#runtime/host/crypto/threshold-bls.ts';
 import { genesisDigest, epochSettingOf, type Genesis } from '../epoch/genesis.ts';
 
-/** What is needed to verify an epoch. Each signature is checked once, and only with noble (ZIP215). */
-export function verificationContextOf(genesis: Genesis): VerificationContext {
+/** Whether a signature, in hex digits, is valid for `text` under ZIP215. */
+export type SignatureCheck = (signature: string, text: string, publicKey: Uint8Array) => boolean;
+
+/** What is needed to verify an epoch. Each signature is checked once. */
+export function verificationContextOf(
+  genesis: Genesis,
+  isValid: SignatureCheck = isValidEd25519Signature,
+): VerificationContext {
   const { protocol, protocolVersion: version, epoch, roster, switches } = genesis;
   const domain = { protocol, version, cluster: genesisDigest(genesis), epoch };
   const keys = new Map(roster.map(({ id, publicKey }) => [id, hexToBytes(publicKey)]));
@@ -40,7 +46,7 @@ export function verificationContextOf(genesis: Genesis): VerificationContext {
       }
       const text = signedText(domain, body, share);
       const name = `${signer} ${signature} ${text}`;
-      const good = known.get(name) ?? isValidEd25519Signature(signature, text, key);
+      const good = known.get(name) ?? isValid(signature, text, key);
       known.set(name, good);
       return good;
     },

@@ -1,4 +1,5 @@
 /** Checks the values on a command line, and defines the kinds of options that subcommands share. */
+import { availableParallelism } from 'node:os';
 import { Option } from '@commander-js/extra-typings';
 import { BadArgumentsError } from './command-support.ts';
 
@@ -71,6 +72,9 @@ export const seedsOption = (help: string) =>
 export const seedsUpToOption = (last: number, help: string) =>
   seedsOption(help).default([1, last], `1..${last}`);
 
-/** The value of `--jobs` is a number of processes or threads. */
+/** The value of `--jobs` is a number of processes or threads. Each takes some hundred MB, so the default has a limit. */
 export const jobsOption = (help = 'number of processes') =>
-  integerOption('--jobs <count>', help, [1, 256]);
+  integerOption('--jobs <count>', help, [1, 256]).default(
+    Math.min(availableParallelism(), 8),
+    'one for each core, up to 8',
+  );

@@ -7,7 +7,7 @@ import {
   type SimulateOptions,
 } from './simulation/arguments.ts';
 import { runCampaign, shrinkFirstFailure } from '#runtime/simulator/campaign.ts';
-import { runCampaignInProcesses } from './simulation/process-pool.ts';
+import { isOneBatch, runCampaignInProcesses } from './simulation/process-pool.ts';
 import {
   campaignStatisticsOf,
   formatCampaignReport,
@@ -51,7 +51,7 @@ async function simulate(
   if (played) return { summaries: [await runScriptWithinBudget(options, played, seconds)], cpu: 0 };
   showProgress(`seeds ${plan.seeds.join('..')}`);
   const result =
-    given.jobs === 1
+    given.jobs === 1 || isOneBatch(plan)
       ? { summaries: runCampaign(options, plan, reporter(args)), cpu: 0 }
       : await runCampaignInProcesses(given, plan, reporter(args));
   for (const summary of result.summaries.filter(({ failures }) => failures.length > 0)) {

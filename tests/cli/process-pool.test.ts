@@ -23,9 +23,10 @@ if (isFullSize) {
       heard.push(runs),
     );
     expect(summaries).toEqual(alone);
+    expect(JSON.stringify(summaries)).toBe(JSON.stringify(alone));
     expect(summaries.map(({ runs }) => runs)).toEqual([21]);
     expect(present(summaries[0]).failures).not.toEqual([]);
-    expect(heard).toHaveLength(2);
+    expect(heard).toHaveLength(5);
     expect(cpu).toBeGreaterThan(0);
   });
 

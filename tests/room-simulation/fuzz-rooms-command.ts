@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { integerOption, jobsOption, seedsOption } from '#cli/options.ts';
 import { defineSubcommand } from '#cli/program.ts';
 import { venueNames } from './world/venue.ts';
@@ -25,7 +24,7 @@ export const fuzzRoomsCommand = () =>
     .option('--venue <name>', venueHelp)
     .option('--script', 'every room has a guest with many keys (default: a third of them)')
     .option('--groups', 'every room splits into groups (default: a fifth of them)')
-    .addOption(jobsOption().default(availableParallelism(), 'one for each core'))
+    .addOption(jobsOption())
     .option('--no-shrink', 'prints failures as they were found')
     .option('--plan <text>', 'plays one plan, as a failure prints it')
     .option('--verbose', 'with --plan or one seed: prints each act, and all screens at the end')

@@ -12,6 +12,10 @@ process.on('message', ({ nodes, seeds }: SeedBatch) => {
   const { user, system } = process.cpuUsage(before);
   before = process.cpuUsage();
   for (const summary of summaries) {
-    process.send?.({ summary, cpu: (user + system) / 1e6 } satisfies SeedBatchResult);
+    process.send?.({
+      firstSeed: seeds[0],
+      summary,
+      cpu: (user + system) / 1e6,
+    } satisfies SeedBatchResult);
   }
 });

@@ -13,12 +13,13 @@ export interface SeedBatch {
 
 /** The result of a batch. */
 export interface SeedBatchResult {
+  readonly firstSeed: number;
   readonly summary: RunSummary;
   /** Processor time since the last result, in seconds. */
   readonly cpu: number;
 }
 
-const seedsPerBatch = 20;
+const seedsPerBatch = 5;
 const worker = new URL('./campaign-worker.ts', import.meta.url);
 
 /**
@@ -32,18 +33,30 @@ export async function runCampaignInProcesses(
   plan: CampaignPlan,
   onProgress: (summary: RunSummary) => void,
 ): Promise<{ readonly summaries: RunSummary[]; readonly cpu: number }> {
+  const results: SeedBatchResult[] = [];
+  const soFar = plan.nodes.map(emptyRunSummary);
+  const pool = { jobs: options.jobs, worker, config: options };
+  await runInProcessPool(pool, batchesOf(plan), (result: SeedBatchResult) => {
+    results.push(result);
+    onProgress(addResult(soFar, result));
+  });
+  // Add them up again in the order of the seeds, because a report lists its counts in the order of their first use.
   const summaries = plan.nodes.map(emptyRunSummary);
-  const batches = batchesOf(plan);
-  let cpu = 0;
-  const onResult = (result: SeedBatchResult): void => {
-    const sum = summaries.find(({ nodes }) => nodes === result.summary.nodes) as RunSummary;
-    mergeRunSummary(sum, result.summary);
-    cpu += result.cpu;
-    onProgress(sum);
-  };
-  await runInProcessPool({ jobs: options.jobs, worker, config: options }, batches, onResult);
-  return { summaries, cpu };
+  for (const result of results.toSorted((a, b) => a.firstSeed - b.firstSeed))
+    addResult(summaries, result);
+  return { summaries, cpu: results.reduce((sum, { cpu }) => sum + cpu, 0) };
 }
+
+/** Adds a result to the summary for its size of cluster, and returns that summary. */
+function addResult(summaries: readonly RunSummary[], { summary }: SeedBatchResult): RunSummary {
+  const sum = summaries.find(({ nodes }) => nodes === summary.nodes) as RunSummary;
+  mergeRunSummary(sum, summary);
+  return sum;
+}
+
+/** Whether `plan` is too small to share among processes. */
+export const isOneBatch = ({ nodes, seeds: [first, last] }: CampaignPlan): boolean =>
+  nodes.length === 1 && last - first < seedsPerBatch;
 
 function* batchesOf({ nodes, seeds: [first, last] }: CampaignPlan): Generator<SeedBatch, void> {
   for (const size of nodes) {
@@ -79,18 +92,20 @@ export async function runInProcessPool<P extends Serializable, S>(
   await Promise.all(Array.from({ length: jobs }, () => runWorker(work, batches, onResult)));
 }
 
-/** Starts one process, and sends it batches until none are left. */
+/** Starts one process if a batch is left, and sends it batches until none is. */
 async function runWorker<P extends Serializable, S>(
   { worker, config, signal }: Omit<ProcessPoolOptions, 'jobs'>,
   batches: Iterator<P, void>,
   onResult: (result: S) => void,
 ): Promise<void> {
+  let next = batches.next();
+  if (next.done) return;
   const child = fork(worker, [JSON.stringify(config)], { signal });
   const died = once(child, 'exit').then(([code, killedBy]) => {
     throw new Error(`a process of the campaign ended with ${String(code ?? killedBy)}`);
   });
   died.catch(() => undefined);
-  for (let next = batches.next(); !next.done; next = batches.next()) {
+  for (; !next.done; next = batches.next()) {
     child.send(next.value);
     const [result] = (await Promise.race([once(child, 'message'), died])) as [S];
     onResult(result);

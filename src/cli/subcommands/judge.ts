@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { synodCommand } from '#signaling/invocation.ts';
 import { BadArgumentsError } from '../command-support.ts';
 import { integerOption, jobsOption } from '../options.ts';
@@ -43,12 +42,7 @@ export const judgeCommand = () =>
       ),
     )
     .option('--site <url>', 'where Synod is served, for links', siteOf, 'http://localhost:3000/')
-    .addOption(
-      jobsOption('files at a time').default(
-        Math.min(availableParallelism(), 8),
-        'one for each core, up to 8',
-      ),
-    )
+    .addOption(jobsOption('files at a time'))
     .addOption(
       integerOption(
         '--seconds <count>',

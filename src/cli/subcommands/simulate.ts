@@ -73,7 +73,7 @@ export const simulateCommand = () =>
       resolveTypedPath,
     )
     .option('--history <file>', historyHelp, resolveTypedPath)
-    .addOption(jobsOption().default(1))
+    .addOption(jobsOption())
     .addOption(
       new Option('--script <file>', 'plays a script instead of seeds')
         .argParser(resolveTypedPath)

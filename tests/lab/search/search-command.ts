@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { integerOption, jobsOption, listOption } from '#cli/options.ts';
 import { defineSubcommand } from '#cli/program.ts';
 import { searchChoices } from './schedule.ts';
@@ -20,7 +19,7 @@ export const searchCommand = () =>
     .addOption(integerOption('--minutes <count>', minutesHelp, [1, 10_000]).default(15))
     .addOption(listOption('--only <names>', `some of ${searchChoices.join(',')}`))
     .addOption(integerOption('--seed <seed>', seedHelp, [0, 1e9]))
-    .addOption(jobsOption().default(availableParallelism(), 'one for each core'))
+    .addOption(jobsOption())
     .action(async (options) => {
       const { search } = await import('./search.ts');
       process.exitCode = await search(options);

@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { integerOption, jobsOption } from '#cli/options.ts';
 import { defineSubcommand } from '#cli/program.ts';
 
@@ -17,7 +16,7 @@ export const judgeMutantsCommand = () =>
   })
     .addOption(integerOption('--seed <seed>', seedHelp, [0, 1e9]))
     .addOption(integerOption('--count <count>', 'the number of changes', [1, 1e6]).default(100))
-    .addOption(jobsOption().default(availableParallelism(), 'one for each core'))
+    .addOption(jobsOption())
     .option('--only <name>', 'plays one change, as a failure names it, and prints each fault')
     .action(async (options) => {
       const { judgeMutants } = await import('./judge-mutants.ts');

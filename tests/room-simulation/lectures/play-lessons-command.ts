@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import {
   integerOption,
   integersOption,
@@ -23,7 +22,7 @@ export const playLessonsCommand = () =>
       integersOption('--people <counts>', 'such as 1,3,12 (default: the seed chooses)', [1, 12]),
     )
     .option('--venue <name>', 'such as classroom: cheap phones on one Wi-Fi', 'ideal')
-    .addOption(jobsOption().default(availableParallelism(), 'one for each core'))
+    .addOption(jobsOption())
     .option('--verbose', 'prints each change on the lecturer’s screen, and uses one process')
     .action(async (options) => {
       const { playLessons } = await import('./play-lessons.ts');

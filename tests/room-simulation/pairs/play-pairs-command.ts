@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { integerOption, jobsOption } from '#cli/options.ts';
 import { defineSubcommand } from '#cli/program.ts';
 
@@ -23,7 +22,7 @@ export const playPairsCommand = () =>
         8_000,
       ),
     )
-    .addOption(jobsOption().default(availableParallelism(), 'one for each core'))
+    .addOption(jobsOption())
     .action(async (options) => {
       const { playPairs } = await import('./play-pairs.ts');
       process.exitCode = await playPairs(options);

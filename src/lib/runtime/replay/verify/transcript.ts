@@ -360,11 +360,13 @@ class TranscriptChecker {
       return !bodies.has(body) && bodies.add(body);
     });
     for (const [i, later] of distinct.entries()) {
+      // Comparing one pair costs less than this call.
+      this.#spend();
       for (const earlier of distinct.slice(0, i)) {
-        this.#spend();
         const failure = unlessFieldMissing(() => {
           const what = this.#rules.conflictingSlotOf(earlier.votes, later.votes);
           if (what === null || reported.has(what)) return;
+          this.#spend();
           const pair = [earlier.votes, later.votes] as const;
           const verdict = this.#rules.findCulprits(pair, atHand, this.#verification);
           reported.add(what);

@@ -72,6 +72,11 @@ test('a hit shows the passage with the query, but never the answer of a lesson',
   expect(present(hit).excerpt).toBe(goal);
 });
 
+test('a term stands under the name that was typed', () => {
+  expect(firstHit('SBFT').title).toBe('SBFT: see linear view change');
+  expect(firstHit('termination').title).toBe('termination');
+});
+
 test('the results say whether they have every word', () => {
   expect(index.search('raft election').isExact).toBe(true);
   expect(index.search('raft zeppelin').isExact).toBe(false);

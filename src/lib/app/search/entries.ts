@@ -71,7 +71,8 @@ function guideEntriesOf(path: string): SearchEntry[] {
   // The list of guides only repeats their titles.
   if (!id) return [];
   const sections = guideSectionsOf(readFileSync(path, 'utf8'));
-  return sections
+  // The changelog mentions everything, and explains nothing.
+  return (id === 'changelog' ? sections.slice(0, 1) : sections)
     .filter(({ passages }) => passages.length > 0)
     .map(({ title, anchor, passages }) => ({
       kind: 'Guide',

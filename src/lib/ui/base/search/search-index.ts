@@ -1,13 +1,12 @@
 /** Finds and ranks entries: first those that the query names, then by MiniSearch's score, which a whole phrase raises. */
 import MiniSearch, { type Query, type SearchOptions } from 'minisearch';
 import { stemmer } from 'stemmer';
-import { excerptOf } from './excerpt.ts';
+import { excerptOf, titleOf } from './hit-text.ts';
 import type { SearchEntry } from './search-entry.ts';
 import { compactNameOf, compoundsOf, indexTermsOf, keywordsOf, phraseOf } from './words.ts';
 
 export interface SearchHit {
   readonly entry: SearchEntry;
-  /** The entry's title. A term of the glossary has the name by which it was found. */
   readonly title: string;
   readonly excerpt: string;
 }
@@ -29,10 +28,10 @@ const kindWeights: Readonly<Record<SearchEntry['kind'], number>> = {
   Scenario: 1.1,
   Glossary: 1,
   Page: 1,
-  Guide: 0.9,
+  Guide: 0.7,
   Rule: 0.6,
-  Mistake: 0.5,
-  Lie: 0.4,
+  Mistake: 0.3,
+  Lie: 0.25,
 };
 
 interface Attempt extends SearchOptions {
@@ -57,7 +56,7 @@ export class SearchIndex {
     // The texts repeat few words many times.
     const terms = new Map<string, string[]>();
     this.#words = new MiniSearch({
-      fields: ['names', 'title', 'context', 'text'],
+      fields: ['title', 'context', 'text'],
       tokenize: compoundsOf,
       processTerm(compound) {
         if (!terms.has(compound)) terms.set(compound, indexTermsOf(compound));
@@ -66,16 +65,12 @@ export class SearchIndex {
       searchOptions: {
         processTerm: (word) => word,
         prefix: (word) => word.length > 2,
-        boost: { names: 3, title: 2.5 },
+        boost: { title: 3 },
       },
     });
     for (const [id, entry] of entries.entries()) {
-      const { kind, title, names, passages, hiddenText = '' } = entry;
-      const text = `${passages.join(' ')} ${hiddenText}`;
-      // The context of a term is the title of another entry.
-      const context = kind === 'Glossary' ? '' : entry.context;
-      this.#words.add({ id, title, context, names: names.join(' '), text });
-      for (const name of new Set(names.map(compactNameOf)))
+      this.#words.add({ id, ...fieldsOf(entry) });
+      for (const name of new Set(entry.names.map(compactNameOf)))
         this.#named.set(name, [...(this.#named.get(name) ?? []), entry]);
     }
   }
@@ -117,21 +112,22 @@ export class SearchIndex {
   }
 }
 
-function phraseWeightOf(entry: SearchEntry, phrase: string): number {
-  const hasPhrase = (text: string): boolean => phraseOf(text).includes(phrase);
-  if ([entry.title, ...entry.names].some(hasPhrase)) return 5;
-  return [...entry.passages, entry.hiddenText ?? ''].some(hasPhrase) ? 3 : 1;
+/** A term's further names count as its text. Otherwise “retry” would find *retry storm* before the lesson on retries. */
+function fieldsOf(entry: SearchEntry): Record<'title' | 'context' | 'text', string> {
+  const { kind, title, context, names, passages, hiddenText = '' } = entry;
+  const text = [...passages, hiddenText].join(' ');
+  if (kind === 'Glossary') return { title, context: '', text: [...names, text].join(' ') };
+  return { title: [...new Set([title, ...names])].join(' '), context, text };
 }
 
-function hitOf(entry: SearchEntry, query: string): SearchHit {
-  const { kind, title, names } = entry;
-  const typed = compactNameOf(query);
-  const name =
-    names.find((one) => compactNameOf(one) === typed) ??
-    names.find((one) => compactNameOf(one).includes(typed));
-  return {
-    entry,
-    title: kind === 'Glossary' ? (name ?? title) : title,
-    excerpt: excerptOf(entry, query),
-  };
+function phraseWeightOf(entry: SearchEntry, phrase: string): number {
+  const { title, text } = fieldsOf(entry);
+  if (entry.kind !== 'Glossary' && phraseOf(title).includes(phrase)) return 5;
+  return phraseOf(text).includes(phrase) ? 3 : 1;
 }
+
+const hitOf = (entry: SearchEntry, query: string): SearchHit => ({
+  entry,
+  title: titleOf(entry, query),
+  excerpt: excerptOf(entry, query),
+});

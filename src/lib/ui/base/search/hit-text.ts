@@ -1,6 +1,6 @@
 /** Chooses the words that a result shows of its entry. */
 import type { SearchEntry } from './search-entry.ts';
-import { phraseOf } from './words.ts';
+import { compactNameOf, phraseOf } from './words.ts';
 
 const lengthMax = 260;
 
@@ -22,4 +22,12 @@ export function excerptOf({ title, names, passages }: SearchEntry, query: string
   const sentences = passage.split(/(?<=[.?!]) /);
   const rest = sentences.slice(isNamed ? 0 : indexOfBest(sentences, phrase)).join(' ');
   return rest.length <= lengthMax ? rest : `${rest.slice(0, rest.lastIndexOf(' ', lengthMax))} …`;
+}
+
+/** A term of the glossary stands under the name that was typed. If its definition lacks that name, it refers to its own. */
+export function titleOf({ kind, title, names, passages }: SearchEntry, query: string): string {
+  const name = names.find((one) => compactNameOf(one) === compactNameOf(query));
+  if (kind !== 'Glossary' || name === undefined || name === title) return title;
+  const isDefined = phraseOf(passages.join(' ')).includes(phraseOf(name));
+  return isDefined ? name : `${name}: see ${title}`;
 }

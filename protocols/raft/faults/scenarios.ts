@@ -67,55 +67,71 @@ const deliverHeartbeat = (machine: number): ScriptAction[] => [
   deliverAll,
 ];
 
+/** Fires the quorum check of a leader twice. With no response in between, the leader steps down. */
+const stepDown = (machine: number): ScriptAction[] =>
+  [1, 2].map(() => ({ type: 'ring', machine, timer: timers.checkQuorum }));
+
+/** The figure begins without a leader, and with an entry of term 1 that all have committed. */
+const figure8FirstEntry: readonly ScriptStep[] = manualSteps(
+  0,
+  { type: 'freeze' },
+  [...campaign(S4), deliverAll],
+  [write(S4, 'tea'), deliverAll],
+  deliverHeartbeat(S4),
+  ...stepDown(S4),
+);
 const figure8StepsToC: readonly ScriptStep[] = [
-  ...manualSteps(0, { type: 'freeze' }, campaign(S1), deliverAll, write(S1, 'pizza'), {
+  ...figure8FirstEntry,
+  ...manualSteps(600, campaign(S1), deliverAll, write(S1, 'pizza'), {
     type: 'deliver',
     from: S1,
     to: S2,
     nth: 0,
   }),
-  ...manualSteps(500, crash(S1), dropAll, campaign(S5), deliverAll, write(S5, 'soup')),
+  ...manualSteps(1_000, crash(S1), dropAll, campaign(S5), deliverAll, write(S5, 'soup')),
   ...manualSteps(
-    1_000,
+    1_500,
     crash(S5),
     dropAll,
     { type: 'link', machine: S1, peers: [S4], cut: 'both', faults: null },
     ...restartAndWin(S1),
     ...deliverHeartbeat(S1),
+    write(S1, 'rice'),
   ),
 ];
 const figure8StepsToD = [
   ...figure8StepsToC,
-  ...manualSteps(2_000, crash(S1), ...restartAndWin(S5), ...deliverHeartbeat(S5)),
+  ...manualSteps(2_600, [crash(S1), dropAll], ...restartAndWin(S5), ...deliverHeartbeat(S5)),
+  ...manualSteps(3_400, restart(S1), deliverHeartbeat(S5)),
 ];
 const figure8StepsToE = [
   ...figure8StepsToC,
-  ...manualSteps(2_000, write(S1, 'rice'), deliverAll, crash(S1), ...restartAndWin(S5)),
+  ...manualSteps(2_600, deliverAll, crash(S1), ...restartAndWin(S5)),
 ];
 
 const figure8Captions = (c: string, d: string): readonly CaptionedStop[] => [
   {
-    at: 450,
-    title: '(a)',
-    text: '(a) S1 leads term 1. Its entry “pizza” is on S1 and S2, two of five.',
-  },
-  {
     at: 950,
+    title: '(a)',
+    text: '(a) S1 leads term 2. Its entry “pizza” at index 2 is on S1 and S2, two of five.',
+  },
+  {
+    at: 1_450,
     title: '(b)',
-    text: '(b) S1 has crashed. S5 leads term 2, and has “soup” at the same place of the log.',
+    text: '(b) S1 has crashed. S5 leads term 3, and has “soup” at index 2.',
   },
   {
-    at: 1_950,
+    at: 2_550,
     title: '(c)',
-    text: `(c) S5 has crashed. S1 leads term 3, and has copied “pizza” to S3: three of five. ${c}`,
+    text: `(c) S5 has crashed. S1 leads term 4, takes “rice”, and has copied “pizza” to S3: three of five. ${c}`,
   },
   {
-    at: 2_750,
+    at: 3_550,
     title: '(d)',
-    text: `(d) S1 has crashed. S5 leads term 4, because its last entry has the newest term. ${d}`,
+    text: `(d) S1 crashed, and is back. S5 won term 5, because its last entry was newer than those of its voters. ${d}`,
   },
   {
-    at: 2_750,
+    at: 3_550,
     title: '(e)',
     steps: figure8StepsToE,
     text: '(e) Another ending after (c): S1 commits “rice” of its own term before it crashes. Now S2 and S3 refuse to vote for S5, so “pizza” is safe.',
@@ -131,26 +147,28 @@ const figure8Variants: Scenario['versions'] = [
     title: 'Without the rule',
     bug: 'old-term-committed-by-counting',
     stops: figure8Captions(
-      'S1 counts the copies, and commits this entry of an older term.',
-      'It overwrites “pizza”, which S1 had committed.',
+      'S1 counts the copies, and commits “pizza”, an entry of an older term.',
+      'It overwrites the entry of term 2, which S1 had committed.',
     ),
   },
   {
     title: 'With the rule',
     bug: 'no-entry-of-its-own',
     stops: figure8Captions(
-      'But S1 does not commit it: a leader counts the copies only for entries of its own term.',
-      'It overwrites “pizza”. Nothing is lost: “pizza” was never committed.',
+      'But S1 does not commit “pizza”: a leader counts the copies only for entries of its own term.',
+      'It overwrites the entry of term 2. Nothing is lost: that entry was never committed.',
     ),
   },
 ];
 
 type ReplicaSummaries = Parameters<Required<ScenarioTask>['isDone']>[0];
 
-/** How many replicas begin with the same entry as `machine`. */
+/** How many replicas have the first entry of `machine` that some replica lacks; 0 if there is none. */
 function countEntryCopies(replicas: ReplicaSummaries, machine: number): number {
-  const terms = replicas.map((replica) => replica?.log[0]?.term);
-  return terms.filter((term) => term !== undefined && term === terms[machine]).length;
+  const counts = (replicas[machine]?.log ?? []).map(
+    ({ term }, i) => replicas.filter((other) => other?.log[i]?.term === term).length,
+  );
+  return counts.find((count) => count < replicas.length) ?? 0;
 }
 
 /** Whether `machine` leads the newest term. */
@@ -281,9 +299,6 @@ const lyingDiskLosesWrite = scriptOf(
   },
 );
 
-/** Fires S1's quorum check. Fired twice with no response in between, it makes S1 step down. */
-const fireCheckQuorum: ScriptAction = { type: 'ring', machine: S1, timer: timers.checkQuorum };
-
 /** A heartbeat of term 1 is refused in term 2. The refusal arrives while S1 awaits the same round number in term 2. */
 export const staleRefusalConfirmsRead: Script = {
   ...scriptOf(
@@ -304,7 +319,7 @@ export const staleRefusalConfirmsRead: Script = {
           { type: 'hold', from: S1, to: S2, nth: 0 },
           deliverAll,
         ]),
-        ...manualSteps(600, fireCheckQuorum, fireCheckQuorum, campaignAmongThree(S1), deliverAll),
+        ...manualSteps(600, ...stepDown(S1), campaignAmongThree(S1), deliverAll),
         ...manualSteps(
           1_000,
           { type: 'deliver', from: S1, to: S2, nth: 0 },
@@ -391,19 +406,18 @@ export const scenarios: readonly Scenario[] = [
     title: 'Figure 8: on a majority, and still not safe',
     intro: `The figure shows why Raft has this rule: ${commitRuleText}.`,
     script: {
-      ...scriptOf('Figure 8 of the paper', fiveNodes, { steps: figure8StepsToD, until: 2_750 }),
+      ...scriptOf('Figure 8 of the paper', fiveNodes, { steps: figure8StepsToD, until: 3_550 }),
       bug: 'old-term-committed-by-counting',
     },
+    showsPicture: true,
+    showsLogRows: true,
     versions: figure8Variants,
   },
   {
     name: 'figure-8-by-hand',
     title: 'Set up Figure 8 yourself',
     script: {
-      ...scriptOf('five replicas wait', fiveNodes, {
-        steps: stepsAt(0, { type: 'freeze' }),
-        until: 0,
-      }),
+      ...scriptOf('five replicas wait', fiveNodes, { steps: figure8FirstEntry, until: 550 }),
       bug: 'old-term-committed-by-counting',
     },
     tasks: figure8Tasks,

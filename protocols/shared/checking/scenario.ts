@@ -39,7 +39,9 @@ export interface Scenario {
   readonly script: Script;
   /** Set if the scenario opens with the ring and the protocol's picture, even if its script freezes the clocks. */
   readonly showsPicture?: true;
-  /** For a scenario that people play themselves: what to do, in order. */
+  /** Set if the logs are the scenario's large picture, with a row for each replica. */
+  readonly showsLogRows?: true;
+  /** For a scenario that people play themselves: what to do, in order. They begin at the end of the script. */
   readonly tasks?: readonly ScenarioTask[];
   readonly versions: readonly ScenarioVersion[];
 }

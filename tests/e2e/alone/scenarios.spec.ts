@@ -60,11 +60,11 @@ test('Figure 8 stops at its letters, and its two endings are compared', async ({
   await press(buttonNamed(page, 'Compare two branches'));
   await press(buttonNamed(page, 'What decided it?'));
   const ending = page.getByRole('region', { name: 'Branch 2' });
-  await expect(ending).toContainText('“put x = pizza” is command 1 in all');
+  await expect(ending).toContainText('“put x = pizza” is command 2 in all');
   await expectAccessible(page);
   await press(ending.getByText('Show that event'));
-  await expect(logCell(page, 'S3', /1, .*pizza$/)).toBeVisible();
-  await expect(logCell(page, 'S3', /2, .*rice$/)).toBeVisible();
+  await expect(logCell(page, 'S3', /2, .*pizza$/)).toBeVisible();
+  await expect(logCell(page, 'S3', /3, .*rice$/)).toBeVisible();
 });
 
 test('Figure 8 (d) by hand: the checker objects only without the rule, and a link and a script play it again', async ({
@@ -90,14 +90,14 @@ test('Figure 8 (d) by hand: the checker objects only without the rule, and a lin
     ...comesBack('S1'),
   );
   const alert = page.getByRole('alert');
-  await expect(logCell(page, 'S1', /1, .*, committed: .*pizza$/)).toContainText('pizza');
+  await expect(logCell(page, 'S1', /2, .*, committed: .*pizza$/)).toContainText('pizza');
   await expect(page.getByRole('region', { name: 'Logs' }).getByText('put x = pizza')).toHaveCount(
     1,
   );
   await expect(caption(page)).toContainText('(d) Crash S1');
   await expect(alert).toBeHidden();
   await byHand(page, 'S1 Crash', ...comesBack('S5'));
-  await expect(alert).toContainText('leader of term 4 lacks committed entry 1');
+  await expect(alert).toContainText('leader of term 5 lacks committed entry 2');
 
   await expectAccessible(page);
   await press(buttonNamed(page, 'Share'));
@@ -113,7 +113,7 @@ test('Figure 8 (d) by hand: the checker objects only without the rule, and a lin
     '--script',
     await (await saved).path(),
   ];
-  expect(spawnSync('npm', args, { encoding: 'utf8' }).stdout).toContain('lacks committed entry 1');
+  expect(spawnSync('npm', args, { encoding: 'utf8' }).stdout).toContain('lacks committed entry 2');
   await page.keyboard.press('Escape');
 
   await choose(page, 'With the rule');
@@ -126,7 +126,7 @@ test('Figure 8 (d) by hand: the checker objects only without the rule, and a lin
   await other.goto(state.link);
   expect((await stateOf(other)).digest).toBe(state.digest);
   await choose(other, 'Without the rule');
-  await expect(other.getByRole('alert')).toContainText('lacks committed entry 1');
+  await expect(other.getByRole('alert')).toContainText('lacks committed entry 2');
   await stranger.close();
 });
 

@@ -76,6 +76,14 @@ test('a scenario keeps its captions and the chosen rules; its own endings are no
   expect(after.stops).not.toEqual([]);
 });
 
+test('a scenario whose steps an upgrade has changed loses its captions', async () => {
+  const { scenario } = await loadScenario('raft', 'figure-8');
+  const script = { ...scenario.script, steps: scenario.script.steps.slice(0, -1) };
+  const before = await opened({ scenario: { ...scenario, script }, at: 'start' });
+  expect(before.stops).not.toEqual([]);
+  expect((await reloaded(before.snapshot())).stops).toEqual([]);
+});
+
 test('a run that ends otherwise after an upgrade says so', async () => {
   const snapshot = (await opened(paused('raft'))).snapshot();
   const after = await reloaded({ ...snapshot, endDigest: '0'.repeat(16) });

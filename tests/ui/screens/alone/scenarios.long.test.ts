@@ -20,8 +20,8 @@ import { bySuiteSize } from '../../../setup/suite-size.ts';
 type Claim = readonly [logs: string, ...lines: RegExp[]];
 
 const ab: Claim[] = [
-  ['leads 1: pizza | pizza | - | - | -'],
-  ['down: pizza | pizza | - | - | leads 2: soup'],
+  ['leads 2: tea! pizza | tea! pizza | tea! | tea! | tea!'],
+  ['down: tea! pizza | tea! pizza | tea! | tea! | leads 3: tea! soup'],
 ];
 const refusals = [/^S2 .*S5.*log/, /^S3 .*S5.*log/];
 const twoLeaders = 'leads 1: tea! | leads 2: tea! soup! | tea! soup! | tea! soup! | tea!';
@@ -66,15 +66,21 @@ const onlyTea = eventsOnly(left('Ana', 'only tea', 1), noDecision);
 const claims: Readonly<Record<string, readonly Claim[]>> = {
   'figure-8 Without the rule': [
     ...ab,
-    ['leads 3: pizza! | pizza | pizza | - | down: soup'],
-    ['down: pizza! | soup | soup | soup | leads 4: soup!', /^Violation: .*lacks committed entry 1/],
-    ['down: pizza! rice! | pizza! rice | pizza! rice | - | soup', ...refusals],
+    ['leads 4: tea! pizza! rice | tea! pizza | tea! pizza | tea! | down: tea! soup'],
+    [
+      'tea! soup! | tea! soup! | tea! soup! | tea! soup! | leads 5: tea! soup!',
+      /^Violation: .*lacks committed entry 2/,
+    ],
+    [
+      'down: tea! pizza! rice! | tea! pizza! rice | tea! pizza! rice | tea! | tea soup',
+      ...refusals,
+    ],
   ],
   'figure-8 With the rule': [
     ...ab,
-    ['leads 3: pizza | pizza | pizza | - | down: soup'],
-    ['down: pizza | soup | soup | soup | leads 4: soup'],
-    ['down: pizza! rice! | pizza rice | pizza rice | - | soup', ...refusals],
+    ['leads 4: tea pizza rice | tea! pizza | tea! pizza | tea! | down: tea! soup'],
+    ['tea soup | tea! soup | tea! soup | tea! soup | leads 5: tea soup'],
+    ['down: tea! pizza! rice! | tea! pizza rice | tea! pizza rice | tea! | tea soup', ...refusals],
   ],
   'stale-read': [
     [twoLeaders],
@@ -429,6 +435,23 @@ test.each(bySuiteSize({ quick: ofSample, full: versions }))(
   },
 );
 
+test('Figure 8 has the indices and terms of the paper, with and without the rule', async () => {
+  const { script, versions } = (await loadScenario('raft', 'figure-8')).scenario;
+  for (const { bug, stops } of nonEmpty(versions)) {
+    const panels = stops.map(async ({ at, steps = script.steps }) => {
+      const { replicas } = (await playTimeline({ ...script, bug, steps: [...steps] })).frameAt(at);
+      return replicas.map(({ summary }) => summary?.log.map(({ term }) => term).join('')).join(' ');
+    });
+    expect(await Promise.all(panels)).toEqual([
+      '12 12 1 1 1',
+      '12 12 1 1 13',
+      '124 12 12 1 13',
+      '13 13 13 13 13',
+      '124 124 124 1 13',
+    ]);
+  }
+});
+
 test('the tasks of Figure 8 are done only while the figure can still come about', async () => {
   const { scenario } = await loadScenario('raft', 'figure-8-by-hand');
   const { script } = (await loadScenario('raft', 'figure-8')).scenario;
@@ -440,10 +463,10 @@ test('the tasks of Figure 8 are done only while the figure can still come about'
     return scenarioTaskAt(scenario, (await playTimeline({ ...script, steps })).run, Infinity);
   };
   expect(await slipped(-1)).toMatchObject({ number: 9 });
-  expect(await slipped(400)).toMatchObject({ number: 2 });
-  const stuck = await slipped(600);
-  expect([stuck?.number, Math.floor((stuck?.since ?? 0) / 100)]).toEqual([3, 4]);
-  expect(await slipped(1_100)).toMatchObject({ number: 5 });
+  expect(await slipped(900)).toMatchObject({ number: 2 });
+  const stuck = await slipped(1_100);
+  expect([stuck?.number, Math.floor((stuck?.since ?? 0) / 100)]).toEqual([3, 9]);
+  expect(await slipped(1_600)).toMatchObject({ number: 5 });
 });
 
 test('each link of the gallery leads to its scenario or comparison', async () => {

@@ -352,12 +352,12 @@ describe('what decided it?', async () => {
     test('Figure 8 (e): “pizza” is safe when “rice” reaches a majority, not when “pizza” does', async () => {
       const e = await playTimeline({ ...ruled, steps: [...(versions[1]?.stops[4]?.steps ?? [])] });
       const { at, text } = runToCompletion(findDecisiveEvent(e, await playTimeline(ruled)));
-      expect(text).toContain('“put x = pizza” is command 1');
+      expect(text).toContain('“put x = pizza” is command 2');
       expect(formatLogs(e.frameAt((at ?? 0) - 1))).toBe(
-        'leads 3: pizza rice | pizza | pizza | - | down: soup',
+        'leads 4: tea pizza rice | tea! pizza | tea! pizza | tea! | down: tea! soup',
       );
       expect(formatLogs(e.frameAt(at ?? 0))).toBe(
-        'leads 3: pizza rice | pizza rice | pizza rice | - | down: soup',
+        'leads 4: tea pizza rice | tea! pizza rice | tea! pizza rice | tea! | down: tea! soup',
       );
     });
   }

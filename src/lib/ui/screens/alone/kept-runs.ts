@@ -7,6 +7,7 @@ import { protocolNames } from '#protocols/registry.ts';
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import { scriptSchema } from '#protocols/shared/checking/schedule.ts';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
+import { isSame } from '#protocols/shared/kit/same.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 import { playbackRates } from '#ui/cluster/time/time-travel.svelte.ts';
 import { scenarioOf } from './scenarios.ts';
@@ -139,6 +140,8 @@ async function snapshotOf({ steps, ...run }: KeptRun): Promise<ClusterSnapshot> 
 async function scenarioOfEpoch({ hasStops, ...own }: KeptRun['epochs'][number]): Promise<Scenario> {
   const { scenarios } = await protocolOfScript(own.script).harness();
   const origin = scenarios.find(({ name }) => name === own.name) ?? scenarioOf(own.script);
-  const versions = origin.versions.map((one) => (hasStops ? one : { ...one, stops: [] }));
+  // After an upgrade, the scenario may have other steps, and its captions would not fit the kept run.
+  const keepsStops = hasStops && isSame(origin.script.steps, own.script.steps);
+  const versions = origin.versions.map((one) => (keepsStops ? one : { ...one, stops: [] }));
   return { ...origin, ...own, versions };
 }

@@ -75,7 +75,7 @@ export async function loadScenario(protocol: string, name: string): Promise<Simu
   const all = harness ? [...harness.scenarios, ...bugScenariosOf(harness)] : [];
   const scenario = all.find((one) => one.name === name);
   if (!scenario) throw new UnknownScenarioError('There is no such scenario.');
-  return { scenario, at: 'start' };
+  return { scenario, at: scenario.tasks ? 'end' : 'start' };
 }
 
 /** Stands for the version in the address of a run that no link can hold. `kept-runs.ts` has that run. */

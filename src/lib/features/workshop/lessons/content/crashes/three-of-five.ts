@@ -7,25 +7,27 @@ import {
   type ReportedReplica,
 } from '../../lesson.ts';
 import { tallyPanel } from '../../scenes/charts.ts';
-import { pizzaAndSoupCommands } from '../../scenes/missing-rule.ts';
 import { majorityRow } from '../../scenes/quorums.ts';
-import type { StepPicture } from '../../scenes/step-picture.ts';
+import type { StepPicture, StepTable } from '../../scenes/step-picture.ts';
 import { logsTable } from '../../scenes/tables.ts';
 
 const figure8 = { protocol: 'raft', seats: 5, scenario: 'figure-8' } as const;
 
+/** The index for which pizza and soup compete, as in the paper. */
+const pizzaIndex = 2;
+
+const logsOf = (observed: ObservedCluster): StepTable =>
+  logsTable(observed, { place: 'entry', era: 'term', mark: ['pizza'] });
+
 const firstEntries = (observed: ObservedCluster): StepPicture => ({
   hasRing: false,
-  panels: [logsTable(observed, { era: 'term', mark: ['pizza'] })],
+  panels: [logsOf(observed)],
 });
 
 function copiesOfPizza(observed: ObservedCluster): StepPicture {
   const hasPizza = (one: ReportedReplica): boolean => countWordInLog(one, 'pizza') > 0;
   const copies = majorityRow('Logs with pizza', observed.all, hasPizza, observed.seats);
-  return {
-    hasRing: false,
-    panels: [logsTable(observed, { era: 'term', mark: ['pizza'] }), tallyPanel('', [copies])],
-  };
+  return { hasRing: false, panels: [logsOf(observed), tallyPanel('', [copies])] };
 }
 
 export const threeOfFiveLesson: Lesson = {
@@ -40,13 +42,15 @@ export const threeOfFiveLesson: Lesson = {
     belief: 'An entry on a majority is committed.',
     talk: 'This is Figure 8 of the Raft paper. Why does a new leader write a no-op at once?',
   },
-  commands: pizzaAndSoupCommands,
+  commands: ['tea', 'pizza', 'soup', 'rice'].map((value) => ({ op: 'put', key: 'x', value })),
   steps: [
     {
       title: 'Two entries',
       cluster: { ...figure8, bug: 'old-term-committed-by-counting' },
       caption: 'This Raft lacks one rule. Each entry has the term of its leader.',
-      acts: [roleAct('L', 'Copy pizza to {A}, crash, and let {D} write soup', { play: [0, 950] })],
+      acts: [
+        roleAct('L', 'Copy pizza to {A}, crash, and let {D} write soup', { play: [0, 1_450] }),
+      ],
       show: firstEntries,
       waits: 'both entries',
       until: ({ D }) => countWordInLog(D, 'soup') > 0,
@@ -54,12 +58,14 @@ export const threeOfFiveLesson: Lesson = {
     {
       title: 'Copy',
       caption: 'Pizza and soup want the same place in the log.',
-      acts: [roleAct('L', 'Crash {D}, lead again, and copy pizza to {B}', { play: [950, 1_950] })],
+      acts: [
+        roleAct('L', 'Crash {D}, lead again, and copy pizza to {B}', { play: [1_450, 2_550] }),
+      ],
       show: copiesOfPizza,
       waits: 'a third copy',
       until: ({ B }) => countWordInLog(B, 'pizza') > 0,
       result: ({ L }) =>
-        L.committed > 0
+        L.committed >= pizzaIndex
           ? 'Pizza is on three of five logs. That is a majority, so {L} has committed pizza.'
           : unexpectedOutcome('{L} has not committed pizza.'),
     },
@@ -67,7 +73,7 @@ export const threeOfFiveLesson: Lesson = {
       title: 'Crash',
       ask: {
         given:
-          'Three of five logs have pizza, from term 1. Only {D} has soup, from term 2. {L} crashes, and {D} seeks votes.',
+          'Three of five logs have pizza, from term 2. Only {D} has soup, from term 3. {L} crashes, and {D} seeks votes.',
         text: 'Can pizza still be lost?',
         answers: ['Yes. Soup can replace it.', 'No. A majority has it.', 'Only if a disk fails.'],
         right: 0,
@@ -75,7 +81,7 @@ export const threeOfFiveLesson: Lesson = {
         situation: { will: { L: 'crash', D: 'seek votes' } },
       },
       caption: 'Voters prefer the log whose last entry has the higher term.',
-      acts: [roleAct('D', 'Crash {L}, and stand for election', { play: [1_950, 2_750] })],
+      acts: [roleAct('D', 'Crash {L}, and stand for election', { play: [2_550, 3_350] })],
       show: firstEntries,
       waits: 'soup to spread',
       until: ({ B }) => countWordInLog(B, 'soup') > 0,
@@ -88,13 +94,13 @@ export const threeOfFiveLesson: Lesson = {
       title: 'With the rule',
       cluster: { ...figure8, bug: 'no-entry-of-its-own' },
       caption: 'Now Raft has its rule: a leader counts copies only for entries of its own term.',
-      acts: [roleAct('L', 'Play the same steps again', { play: [0, 2_750] })],
+      acts: [roleAct('L', 'Play the same steps again', { play: [0, 3_350] })],
       show: firstEntries,
       waits: 'soup to spread',
       until: ({ B }) => countWordInLog(B, 'soup') > 0,
       recap: 'With it',
       result: ({ L }) =>
-        L.committed === 0
+        L.committed < pizzaIndex
           ? 'Soup has overwritten pizza. But {L} never committed pizza, so no promise is broken.'
           : unexpectedOutcome('{L} has committed pizza.'),
     },

@@ -38,7 +38,7 @@ const timeoutSteps = (at: number, machines = [1, 2, 3]): ScriptStep[] =>
 const conflictingBranchScript: Script = {
   title: 'a leader proposes a branch without the block that one replica has committed',
   protocol: 'hotstuff',
-  bug: null,
+  bug: 'lock-not-checked',
   world: { ...quietWorld, nodes: 4, clients: 4 },
   until: 1_500,
   steps: [

@@ -139,6 +139,8 @@ const scenarios = harnesses
 test.each(scenarios)('no picture of $route contradicts its words', async ({ scenario, route }) => {
   const cluster = new SimulatedCluster();
   await cluster.open({ scenario, at: 'start' });
+  // The screen cannot open a script whose rules are those of no version.
+  expect(scenario.versions).toContain(cluster.version);
   const { frame, viewContext, timeline, timeTravel } = cluster;
   const view = simulatedControlsView(frame, viewContext, timeline.harness.behaviours);
   const context = { history: timeTravel.history, liar: view.forensics?.liar ?? null };

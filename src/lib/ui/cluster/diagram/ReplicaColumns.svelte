@@ -25,9 +25,20 @@
     readonly first: number;
     readonly last: number;
     readonly chosen: SpaceTimePoint | null;
+    /** Answers and votes get their names too, if those have at most this many characters. */
+    readonly answerNameMax?: number;
     readonly onChoose: (point: SpaceTimePoint) => void;
   }
-  const { steps, seats, columns, first, last, chosen, onChoose }: Props = $props();
+  const {
+    steps,
+    seats,
+    columns,
+    first,
+    last,
+    chosen,
+    answerNameMax = 0,
+    onChoose,
+  }: Props = $props();
   const room = getRoomProtocol();
 
   const points = $derived(itemsInRowRange(steps.chart.points, first, last));
@@ -131,7 +142,17 @@
       y2={y(point.row)}
     />
   {/each}
-  <StepDots {points} {chosen} width={columns.width} {x} {y} {relation} {onChoose} bind:pointed />
+  <StepDots
+    {points}
+    {chosen}
+    width={columns.width}
+    {x}
+    {y}
+    {relation}
+    {answerNameMax}
+    {onChoose}
+    bind:pointed
+  />
 </svg>
 
 <style>

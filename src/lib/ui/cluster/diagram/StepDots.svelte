@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
   import { diagramRowHeight, timeColumnWidth } from './layout.ts';
@@ -14,15 +15,28 @@
     readonly x: (seat: ReplicaId) => number;
     readonly y: (row: number) => number;
     readonly relation: (point: SpaceTimePoint) => string;
+    readonly answerNameMax: number;
     readonly onChoose: (point: SpaceTimePoint) => void;
   }
-  let { points, chosen, pointed = $bindable(), width, x, y, relation, onChoose }: Props = $props();
+  let {
+    points,
+    chosen,
+    pointed = $bindable(),
+    width,
+    x,
+    y,
+    relation,
+    answerNameMax,
+    onChoose,
+  }: Props = $props();
   const filterText = getTextFilter();
 
-  /** The points that get a label. A row has space for one message name, so only its first request is labelled. */
+  const isNamed = ({ shape, name }: MessageSummary): boolean =>
+    shape === 'request' || name.length <= answerNameMax;
+  /** The points that get a label. A row has space for one message name, so only its first one is labelled. */
   const named = $derived(
     points
-      .filter(({ sent }) => sent[0]?.message.shape === 'request')
+      .filter(({ sent: [first] }) => first && isNamed(first.message))
       .filter(({ row }, i, all) => row !== all[i - 1]?.row),
   );
 </script>

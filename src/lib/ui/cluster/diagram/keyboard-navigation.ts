@@ -1,6 +1,6 @@
 /** Keys that move from step to step in the diagram. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { SpaceTimeChart, SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
+import type { SpaceTimeView, SpaceTimePoint } from '#ui/cluster/model/events/space-time-chart.ts';
 
 /** The first point that received a message of `point`. */
 export const firstReceivingPointOf = (point: SpaceTimePoint): SpaceTimePoint | null =>
@@ -11,7 +11,7 @@ export const firstReceivingPointOf = (point: SpaceTimePoint): SpaceTimePoint | n
  * first effect. `null` if the key does nothing here.
  */
 export function pointAfterKeyPress(
-  chart: SpaceTimeChart,
+  chart: SpaceTimeView['chart'],
   from: SpaceTimePoint | null,
   key: string,
   seats: readonly ReplicaId[],

@@ -58,10 +58,11 @@ export function describeStep(
 }
 
 /** Describes a step by its messages: `Ben receives RequestVote from Eva`, `Ana sends AppendEntries to Ben`. */
-function messagesOf({ seat, event, sent }: SpaceTimePoint, { nameOf }: StepTextContext): string {
+function messagesOf(point: SpaceTimePoint, { nameOf }: StepTextContext): string {
+  const { seat, event, sent, isCauseLeftOut } = point;
   const name = nameOf(seat);
   const [first] = sent;
-  if (event?.cause.type === 'receive') {
+  if (event?.cause.type === 'receive' && !isCauseLeftOut) {
     const { message, from } = event.cause;
     return `${name} receives ${message.name} from ${nameOf(from)}`;
   }

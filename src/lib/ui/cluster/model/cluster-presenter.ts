@@ -124,7 +124,7 @@ export class ClusterPresenter {
   }
 
   /** The space–time diagram so far. */
-  get steps(): SpaceTimeView {
+  get steps(): SpaceTimeView & { readonly chart: SpaceTimeChart } {
     return { chart: this.#chart, end: this.#chart.end };
   }
 

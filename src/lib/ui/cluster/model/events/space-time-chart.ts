@@ -43,6 +43,8 @@ export interface SpaceTimePoint {
   cause: SpaceTimePoint | null;
   /** The messages sent in this step, and where they arrived, as far as this screen knows. */
   readonly sent: readonly SentMessage[];
+  /** Set in a diagram that leaves out the message which caused this step. */
+  readonly isCauseLeftOut?: boolean;
   /** The vector clock: each replica's last step that could have influenced this one, by {@link SpaceTimePoint.id}. */
   readonly knows: StepVectorClock;
 }
@@ -276,6 +278,6 @@ const laterEra = (era: number | null, { term }: MessageSummary): number | null =
 
 /** A snapshot of the growing space–time diagram: only the rows before `end` belong to it. */
 export interface SpaceTimeView {
-  readonly chart: SpaceTimeChart;
+  readonly chart: Pick<SpaceTimeChart, 'points' | 'folds' | 'of'>;
   readonly end: number;
 }

@@ -420,6 +420,7 @@ export const scenarios: readonly Scenario[] = [
       ...scriptOf('five replicas wait', fiveNodes, { steps: figure8FirstEntry, until: 550 }),
       bug: 'old-term-committed-by-counting',
     },
+    showsLogRows: true,
     tasks: figure8Tasks,
     versions: figure8Variants.map((version) => ({ ...version, stops: [] })),
   },

@@ -15,6 +15,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import PeopleButton from '#ui/panels/people/PeopleButton.svelte';
+  import SavePictureButton from '#ui/panels/picture/SavePictureButton.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import JoinButton from '#ui/screens/lobby/JoinButton.svelte';
   import RoomSheets, { type RoomSheet } from '#ui/screens/room/RoomSheets.svelte';
@@ -124,6 +125,7 @@
             <Text value={isWall ? 'Take a seat' : 'Wall screen'} />
           </button>
         {/if}
+        {#if content.type === 'wall'}<SavePictureButton onclick={() => (sheet = 'picture')} />{/if}
         {@render ownItems(true)}
       {/snippet}
     </SlideFoot>

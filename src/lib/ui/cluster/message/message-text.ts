@@ -7,6 +7,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { commandSchema, writerSchema } from '#protocols/shared/contract/service/client.ts';
 import { shortenCommand } from '#protocols/shared/contract/service/command-text.ts';
 import { type Command, mapCommandTexts } from '#protocols/shared/contract/service/commands.ts';
+import { capitalized } from '#ui/base/kit/text/names.ts';
 import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
 import { batchText, noCommandLabel, putValueOf } from '#ui/cluster/model/batch-text.ts';
 import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
@@ -63,8 +64,6 @@ export function digestOriginText(
   const name = nameOf(from);
   return `as in ${name === 'you' ? 'your' : `${name}’s`} ${kind}`;
 }
-
-export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** What a message is good for, as a sentence; empty if the protocol's terms do not say. */
 export function meaningOf(message: MessageSummary, terms: Terms): string {

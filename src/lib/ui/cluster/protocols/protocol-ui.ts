@@ -16,6 +16,8 @@ import type { ProtocolWallModule } from './wall-table.ts';
 export interface ProtocolUiParts {
   /** Loads the protocol's detailed picture, which is shown above the table of logs. */
   readonly closeUp: () => Promise<{ readonly default: Component<ProtocolDetailProps> }>;
+  /** The name of that picture in *Save the picture*. Without a name, it cannot be saved. */
+  readonly closeUpName?: string;
   /** Loads the table that replaces the logs. Only for a protocol with clients but no log. */
   readonly copies: () => Promise<{ readonly default: Component<StoreCopiesProps> }>;
   /** Loads the finder of lost writes, whose writers are notified. Only for a protocol with clients but no log. */
@@ -33,7 +35,7 @@ export interface ProtocolUiParts {
   readonly waitingSlot: WaitingSlotFinder;
 }
 
-export interface ProtocolUi extends Pick<ProtocolUiParts, 'progress'> {
+export interface ProtocolUi extends Pick<ProtocolUiParts, 'progress' | 'closeUpName'> {
   readonly name: RoomProtocolName;
   readonly terms: Terms;
   /** Describes the protocol's single-decision instances; `null` for a protocol with clients. */
@@ -106,6 +108,8 @@ export interface ProtocolDetailProps {
   readonly time: { readonly run: StageHistory; readonly clock: StageClock };
   /** The names of the epoch's switches that are on. */
   readonly switches: readonly string[];
+  /** Whether the picture is drawn for a file. It then has no buttons, marks no choice, and does not scroll. */
+  readonly isSaved?: boolean;
   /** A component that renders a sentence with clickable glossary terms. */
   readonly Explained: Component<{ readonly text: string }>;
 }

@@ -9,8 +9,9 @@
   interface Props {
     readonly load: Own['closeUp'];
     readonly of: Pick<StagePicture, 'header' | 'seats'>;
+    readonly isSaved?: boolean;
   }
-  const { load, of }: Props = $props();
+  const { load, of, isSaved = false }: Props = $props();
   const timeTravel = getTimeTravel();
 </script>
 
@@ -18,7 +19,13 @@
 {#key load}
   {#await load() then { default: Detail }}
     <ErrorBoundary>
-      <Detail seats={of.seats} switches={of.header.switches} time={timeTravel()} {Explained} />
+      <Detail
+        seats={of.seats}
+        switches={of.header.switches}
+        time={timeTravel()}
+        {isSaved}
+        {Explained}
+      />
     </ErrorBoundary>
   {:catch}
     <p class="small soft">This protocol’s picture could not be loaded.</p>

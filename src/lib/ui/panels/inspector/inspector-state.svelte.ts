@@ -21,6 +21,11 @@ export class InspectorState {
     this.tab = inspectorTabs.find((one) => one === tab) ?? 'Log';
   }
 
+  /** The tab in sight; `undefined` while the inspector is closed. */
+  get openTab(): InspectorTab | undefined {
+    return this.isOpen ? this.tab : undefined;
+  }
+
   open(tab: InspectorTab = this.tab): void {
     this.isOpen = true;
     this.tab = tab;

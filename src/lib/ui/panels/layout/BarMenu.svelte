@@ -6,6 +6,7 @@
   import ThemeToggle from '#ui/base/kit/controls/ThemeToggle.svelte';
   import { isEmbedded } from '#ui/base/share/embed-context.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import SavePictureButton from '#ui/panels/picture/SavePictureButton.svelte';
 
   /** The menu of a `TopBar`. Its last group holds the items that affect only this screen. */
   interface Props {
@@ -19,14 +20,25 @@
     readonly screenItems?: Snippet;
     /** Opens the legend. Omit it on screens that draw no cluster. */
     readonly onLegend?: () => void;
+    /** Opens *Save the picture*. Omit it if the screen draws no cluster, or has the button in its bar. */
+    readonly onPicture?: (() => void) | undefined;
     readonly onLeave: () => void;
   }
-  const { label, waiting = 0, children, screenItems, onLegend, onLeave }: Props = $props();
+  const {
+    label,
+    waiting = 0,
+    children,
+    screenItems,
+    onLegend,
+    onPicture,
+    onLeave,
+  }: Props = $props();
 </script>
 
 <Menu {label} icon="menu" {waiting}>
   {@render children?.()}
   <MenuGroup title="This screen">
+    {#if onPicture}<SavePictureButton onclick={onPicture} />{/if}
     {@render screenItems?.()}
     {#if onLegend}
       <button type="button" aria-haspopup="dialog" aria-keyshortcuts="?" onclick={onLegend}>

@@ -13,6 +13,7 @@
   import BarMenu from '#ui/panels/layout/BarMenu.svelte';
   import ClusterStatus from '#ui/panels/layout/ClusterStatus.svelte';
   import TopBar from '#ui/panels/layout/TopBar.svelte';
+  import SavePictureButton from '#ui/panels/picture/SavePictureButton.svelte';
   import { healAllActions } from './script-actions.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import type { SimulationSheet } from './SimulationSheets.svelte';
@@ -29,6 +30,12 @@
   const { cluster, budget, onKeepWriting, onSheet, onBranches, onClose }: Props = $props();
   const { picture, frame, timeTravel } = $derived(cluster);
   const wide = new MediaQuery(media.wide);
+  const phone = new MediaQuery(media.phone);
+  const onPicture = () => onSheet('picture');
+  /** Scenarios are made for lectures, so their bar has the button. */
+  const hasPictureButton = $derived(
+    cluster.scenario.name !== '' && !phone.current && !isEmbedded(),
+  );
   const heals = $derived(healAllActions(frame, cluster.branch.script));
   const seconds = $derived(Math.floor(timeTravel.position / 1_000));
 </script>
@@ -73,8 +80,14 @@
   {/if}
   {#snippet tools()}
     {#if wide.current}{@render mainTools()}{/if}
+    {#if hasPictureButton}<SavePictureButton onclick={onPicture} />{/if}
     {#if isEmbedded()}<OpenInSynod />{/if}
-    <BarMenu label="Menu" onLegend={() => onSheet('legend')} onLeave={onClose}>
+    <BarMenu
+      label="Menu"
+      onLegend={() => onSheet('legend')}
+      onPicture={hasPictureButton ? undefined : onPicture}
+      onLeave={onClose}
+    >
       <MenuGroup title="The cluster">
         {#if !wide.current}{@render mainTools()}{/if}
         {#if !wide.current && onKeepWriting}

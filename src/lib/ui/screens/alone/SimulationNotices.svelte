@@ -8,6 +8,7 @@
   import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
   import { stopOnStage } from './scenario-caption.ts';
   import { scenarioTaskAt } from './scenarios.ts';
+  import ScenarioStops from './ScenarioStops.svelte';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import { machineViewsOf } from './simulated-picture.ts';
   import { markScenarioSolved } from './solved-scenarios.ts';
@@ -62,14 +63,7 @@
   <Note text={cluster.problem} label="A problem" icon="warning" tone="fail" />
 {/if}
 <div class="choices">
-  {#if version.stops.length > 0}
-    <SegmentedControl
-      label="Stops"
-      options={version.stops.map(({ title }) => title)}
-      chosen={stop ? version.stops.indexOf(stop) : -1}
-      onChoose={(index) => version.stops[index] && cluster.goToStop(version.stops[index])}
-    />
-  {/if}
+  <ScenarioStops {cluster} />
   {#if task?.isDone}
     {const { since } = $derived(task)}
     <button

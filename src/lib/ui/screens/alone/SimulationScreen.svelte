@@ -38,11 +38,15 @@
   setTimeTravel(() => timeTravel);
 
   const inspector = new InspectorState();
-  const isLogOpen = $derived(inspector.isOpen && inspector.tab === 'Log');
+  const isLogOpen = $derived(inspector.openTab === 'Log');
+  const logs = $derived.by(() => {
+    if (cluster.isByHand) return isLogOpen ? 'none' : 'table';
+    return cluster.scenario.showsLogRows ? 'rows' : 'none';
+  });
   // Open the log and the time bar for a scenario, because its captions refer to logs and to earlier moments.
   onMount(() => {
     if (cluster.version.stops.length === 0 || cluster.isByHand) return;
-    inspector.suggest('Log');
+    if (!cluster.scenario.showsLogRows) inspector.suggest('Log');
     if (matchMedia(media.wide).matches) timeTravel.openBar();
   });
 
@@ -165,7 +169,7 @@
     />
   {/snippet}
   {#snippet ring()}
-    <RingAndLogs seats={cluster.isByHand && !isLogOpen ? machines : null}>
+    <RingAndLogs seats={machines} {logs}>
       <Ring
         {picture}
         onOpen={(seat) => layout.inspectSeat(seat)}
@@ -206,4 +210,6 @@
   {/snippet}
 </RoomLayout>
 
-{#if sheet}<SimulationSheets {cluster} {sheet} onClose={() => (sheet = null)} />{/if}
+{#if sheet}
+  <SimulationSheets {cluster} {sheet} tab={inspector.openTab} onClose={() => (sheet = null)} />
+{/if}

@@ -1,26 +1,44 @@
 <script lang="ts" module>
-  export type SimulationSheet = 'legend' | 'link' | 'epoch' | 'compare' | 'decided';
+  export type SimulationSheet = 'legend' | 'picture' | 'link' | 'epoch' | 'compare' | 'decided';
 </script>
 
 <script lang="ts">
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Legend from '#ui/cluster/stage/legend/Legend.svelte';
+  import type { InspectorTab } from '#ui/panels/inspector/inspector-state.svelte.ts';
+  import PictureLoader from '#ui/panels/picture/PictureLoader.svelte';
   import BranchComparison from './branches/BranchComparison.svelte';
   import DecisiveEventSearch from './branches/DecisiveEventSearch.svelte';
   import NewEpochForm from './NewEpochForm.svelte';
+  import { pictureScenarioOf } from './scenario-caption.ts';
+  import ScenarioStops from './ScenarioStops.svelte';
   import ShareRun from './ShareRun.svelte';
 
   /** The sheet that is open over a simulated cluster. */
-  const {
-    cluster,
-    sheet,
-    onClose,
-  }: { cluster: SimulatedCluster; sheet: SimulationSheet; onClose: () => void } = $props();
+  interface Props {
+    readonly cluster: SimulatedCluster;
+    readonly sheet: SimulationSheet;
+    /** The inspector's open tab, if any. */
+    readonly tab: InspectorTab | undefined;
+    readonly onClose: () => void;
+  }
+  const { cluster, sheet, tab, onClose }: Props = $props();
 </script>
 
 {#if sheet === 'legend'}
   <Legend {onClose} />
+{:else if sheet === 'picture'}
+  <PictureLoader
+    picture={cluster.picture}
+    steps={cluster.isSubjective ? null : cluster.timeline.observer.presenter.steps}
+    scenario={pictureScenarioOf(cluster)}
+    isSubjective={cluster.isSubjective}
+    {tab}
+    {onClose}
+  >
+    <ScenarioStops {cluster} />
+  </PictureLoader>
 {:else if sheet === 'epoch'}
   <Sheet title="Change the cluster" {onClose}><NewEpochForm {cluster} {onClose} /></Sheet>
 {:else if sheet === 'compare'}

@@ -1,4 +1,5 @@
 /** Finds a scenario's caption for the moment that the stage shows. */
+import type { PictureScenario } from '#ui/panels/picture/picture-caption.ts';
 import { scenarioTaskAt } from './scenarios.ts';
 import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
 
@@ -20,4 +21,12 @@ export function scenarioCaptionOf(
     return { title, text: task.text };
   }
   return event === 0 && scenario.intro ? { title: scenario.title, text: scenario.intro } : null;
+}
+
+/** What a saved picture says of the scenario. A task is no caption: it speaks to the person at the screen. */
+export function pictureScenarioOf(cluster: SimulatedCluster): PictureScenario | undefined {
+  const { name, title, versions, showsLogRows = false } = cluster.scenario;
+  if (name === '' && versions.length === 1) return undefined;
+  const version = versions.length > 1 ? cluster.version.title : '';
+  return { name, title, version, stop: stopOnStage(cluster), showsLogRows };
 }

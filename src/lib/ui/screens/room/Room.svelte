@@ -235,6 +235,6 @@
 </RoomLayout>
 
 <LeaderVibration seats={view.seats} />
-<RoomSheets {sheet} {view} {actions} onClose={() => (sheet = null)} />
+<RoomSheets {sheet} {view} {actions} tab={inspector.openTab} onClose={() => (sheet = null)} />
 {#if isEditingFile}{@render fileEditor(() => (isEditingFile = false))}{/if}
 {#if isWritingLie}{@render lieEditor(() => (isWritingLie = false))}{/if}

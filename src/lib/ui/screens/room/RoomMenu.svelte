@@ -51,6 +51,7 @@
   label="Room"
   waiting={seatTransfers.length + behindPeople}
   onLegend={() => onSheet('legend')}
+  onPicture={() => onSheet('picture')}
   onLeave={actions.leave}
 >
   {#if header.facilitator}

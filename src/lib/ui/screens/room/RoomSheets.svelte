@@ -1,5 +1,5 @@
 <script lang="ts" module>
-  export type RoomSheet = 'invite' | 'legend' | 'epoch' | 'recording' | 'facilitators';
+  export type RoomSheet = 'invite' | 'legend' | 'picture' | 'epoch' | 'recording' | 'facilitators';
 </script>
 
 <script lang="ts">
@@ -10,7 +10,10 @@
   import Legend from '#ui/cluster/stage/legend/Legend.svelte';
   import SignalingNote from '#ui/cluster/status/SignalingNote.svelte';
   import { facilitatorNames } from '#ui/cluster/status/status-text.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import EpochSheet from '#ui/panels/epoch/EpochSheet.svelte';
+  import type { InspectorTab } from '#ui/panels/inspector/inspector-state.svelte.ts';
+  import PictureLoader from '#ui/panels/picture/PictureLoader.svelte';
   import PairingCodeForm from '#ui/panels/people/PairingCodeForm.svelte';
   import Invite from '#ui/screens/lobby/Invite.svelte';
   import SaveRun from '#ui/screens/saved-run/SaveRun.svelte';
@@ -23,10 +26,13 @@
     readonly sheet: RoomSheet | null;
     readonly view: RoomView;
     readonly actions: RoomActions;
+    /** The inspector's open tab, if any. */
+    readonly tab?: InspectorTab | undefined;
     readonly onClose: () => void;
   }
-  const { sheet, view, actions, onClose }: Props = $props();
+  const { sheet, view, actions, tab, onClose }: Props = $props();
   const { header, members, seats } = $derived(view);
+  const timeTravel = getTimeTravel();
   /** In a group, the invitation uses the code of the main room. */
   const code = $derived(parseRoomCode(header.tabUrl) ?? header.code);
 </script>
@@ -43,6 +49,10 @@
   </Sheet>
 {:else if sheet === 'legend'}
   <Legend {onClose} />
+{:else if sheet === 'picture'}
+  {const picture = $derived(timeTravel().picture ?? view)}
+  {const steps = $derived(picture.header.epoch === header.epoch ? view.steps : null)}
+  <PictureLoader {picture} {steps} {tab} {onClose} />
 {:else if sheet === 'epoch' && header.facilitator}
   <EpochSheet
     {header}

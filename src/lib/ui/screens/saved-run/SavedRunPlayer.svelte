@@ -27,6 +27,8 @@
   import ClusterStatus from '#ui/panels/layout/ClusterStatus.svelte';
   import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
   import TopBar from '#ui/panels/layout/TopBar.svelte';
+  import PictureLoader from '#ui/panels/picture/PictureLoader.svelte';
+  import SavePictureButton from '#ui/panels/picture/SavePictureButton.svelte';
   import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
   import SimulationPage from '#ui/screens/alone/SimulationPage.svelte';
   import type { SavedRoom } from './saved-room.svelte.ts';
@@ -56,12 +58,15 @@
   const picture = $derived(timeTravel.picture as PastStagePicture);
   const { header, seats } = $derived(picture);
   setRoomProtocol(() => header.protocol);
+  const steps = $derived(run.steps.get(header.epoch) ?? null);
   const fork = $derived(run.forks.get(header.epoch) ?? null);
 
   const inspector = new InspectorState();
   let layout = $state<RoomLayout>();
+  const wide = new MediaQuery(media.wide);
   const phone = new MediaQuery(media.phone);
-  let showsLegend = $state(false);
+  let sheet = $state<'legend' | 'picture' | null>(null);
+  const onPicture = () => (sheet = 'picture');
 
   /** The simulated cluster that replaces the player after *Carry on from here*, or `null`. */
   let setup = $state.raw<Promise<SimulationSetup> | null>(null);
@@ -72,7 +77,7 @@
   }
 
   function onkeydown(event: KeyboardEvent) {
-    if (!setup && keyAction(event, event.target) === 'legend') showsLegend = true;
+    if (!setup && keyAction(event, event.target) === 'legend') sheet = 'legend';
   }
 </script>
 
@@ -102,7 +107,13 @@
         </div>
         {#snippet tools()}
           {#if !phone.current}{@render carryOn()}{/if}
-          <BarMenu label="Menu" onLegend={() => (showsLegend = true)} onLeave={onClose}>
+          {#if wide.current}<SavePictureButton onclick={onPicture} />{/if}
+          <BarMenu
+            label="Menu"
+            onLegend={() => (sheet = 'legend')}
+            onPicture={wide.current ? undefined : onPicture}
+            onLeave={onClose}
+          >
             {#if phone.current}<MenuGroup title="The run">{@render carryOn()}</MenuGroup>{/if}
           </BarMenu>
         {/snippet}
@@ -128,11 +139,7 @@
         {/each}
         <EventList events={run.events} />
       {:else if inspector.tab === 'Steps'}
-        <StepsTab
-          steps={run.steps.get(header.epoch) ?? null}
-          {picture}
-          findStep={source.findStep}
-        />
+        <StepsTab {steps} {picture} findStep={source.findStep} />
       {:else if inspector.tab === 'Replica'}
         <ReplicaTab {inspector} {seats} quorum={header.quorum} />
       {:else if inspector.tab === 'Lies'}
@@ -147,7 +154,11 @@
   </RoomLayout>
 {/if}
 
-{#if showsLegend}<Legend onClose={() => (showsLegend = false)} />{/if}
+{#if sheet === 'legend'}
+  <Legend onClose={() => (sheet = null)} />
+{:else if sheet === 'picture'}
+  <PictureLoader {picture} {steps} tab={inspector.openTab} onClose={() => (sheet = null)} />
+{/if}
 
 <style>
   .what {

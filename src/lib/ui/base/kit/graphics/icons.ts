@@ -28,6 +28,7 @@ export const iconPaths = {
   screen: 'M3 5h18v11H3zM9 20h6M12 16v4',
   link: 'M10 14l4-4M11 7l1.5-1.5a4.2 4.2 0 0 1 6 6L17 13M13 17l-1.5 1.5a4.2 4.2 0 0 1-6-6L7 11',
   copy: 'M9 9h11v11H9zM15 9V4H4v11h5',
+  picture: 'M3 5h18v14H3zM3 16l5-5 5 5 3-3 5 5M16 9v.01',
   check: 'M5 12.5 10 17.5 19 7',
   close: 'M6 6l12 12M18 6 6 18',
   record: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18M12 10a2 2 0 1 0 0 4 2 2 0 0 0 0-4',

@@ -39,3 +39,5 @@ export function distinctInitialsOf(names: readonly string[]): readonly string[] 
     return free;
   });
 }
+
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

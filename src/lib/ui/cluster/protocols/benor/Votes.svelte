@@ -9,7 +9,7 @@
   import { describeReplicaStep, phaseDistributionOf, bitLabel } from './phases.ts';
 
   /** The votes that each replica has counted in its phase, and how many phases the instances took. */
-  const { seats, switches }: ProtocolDetailProps = $props();
+  const { seats, switches, isSaved }: ProtocolDetailProps = $props();
   const summaries = $derived(seats.map(({ summary }) => summary));
   const histogram = $derived(phaseDistributionOf(summaries, switches));
   const newest = $derived(instanceRows(seats, 1)[0]?.instance ?? 0);
@@ -59,9 +59,11 @@
   {/each}
 </ReplicaTable>
 {#if histogram.instances > 0}<PhaseHistogram {histogram} />{/if}
-<p class="small soft">
-  Why coins? Play <a href="#/network" target="_blank">You are the network</a>.
-</p>
+{#if !isSaved}
+  <p class="small soft">
+    Why coins? Play <a href="#/network" target="_blank">You are the network</a>.
+  </p>
+{/if}
 
 <style>
   p {

@@ -2,6 +2,7 @@
   import type { Attachment } from 'svelte/attachments';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import { certificateFormOf } from '#protocols/hotstuff/setting.ts';
+  import { capitalized } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import Certificates from './Certificates.svelte';
   import { layoutBlockTree } from './layout.ts';
@@ -17,7 +18,7 @@
   interface Props extends ProtocolDetailProps {
     readonly variant: ChainVariant;
   }
-  const { seats, switches, variant, Explained }: Props = $props();
+  const { seats, switches, variant, isSaved, Explained }: Props = $props();
 
   /** The digest of the block that the user has selected; `null` follows the newest block. */
   let pinned = $state<string | null>(null);
@@ -28,7 +29,7 @@
   const pipeline = $derived(merged ? blockPipelineOf(merged, variant) : null);
   const trouble = $derived(merged ? describeChainStall(merged, pipeline?.waits ?? '') : '');
   const rest = $derived(merged?.frontier.tree.resting ? 'Nothing to order: the chain rests.' : '');
-  const pipelineText = $derived(`${pipeline?.text ?? ''}.`);
+  const pipelineText = $derived(capitalized(`${pipeline?.text ?? ''}.`));
   const blocks = $derived(rows.filter((row) => row.kind === 'block'));
   const chosen = $derived(blocks.find(({ block }) => block.digest === pinned) ?? blocks.at(-1));
 
@@ -60,7 +61,7 @@
 </script>
 
 {#if merged && layout && pipeline}
-  <section class="stack" aria-label="Block tree">
+  <section class={['stack', { saved: isSaved }]} aria-label="Block tree">
     <p class="leads number"><Text value={describeLeaders(merged)} /></p>
     <PipelineStages {pipeline} />
     <p class={['status number', { trouble: trouble !== '' }]}>
@@ -79,7 +80,7 @@
           {#each rows as row (keyOf(row))}
             <TreeRow
               {row}
-              chosen={row === chosen}
+              chosen={row === chosen && !isSaved}
               onChoose={(digest) =>
                 (pinned = digest === blocks.at(-1)?.block.digest ? null : digest)
               }
@@ -88,12 +89,23 @@
         </ol>
       </div>
     </div>
-    <p class="detail"><Explained text={chosen?.description ?? 'No block has been proposed.'} /></p>
-    <Certificates
-      n={merged.names.length}
-      quorum={merged.frontier.tree.quorum}
-      aggregate={certificateFormOf(switches) === 'aggregate'}
-    />
+    {#if isSaved}
+      <p class="soft">
+        <Text
+          value="A dashed block is proposed, a pale one is certified, and a filled one is committed.
+          A line is a quorum certificate (QC), with the number of its signers."
+        />
+      </p>
+    {:else}
+      <p class="detail">
+        <Explained text={chosen?.description ?? 'No block has been proposed.'} />
+      </p>
+      <Certificates
+        n={merged.names.length}
+        quorum={merged.frontier.tree.quorum}
+        aggregate={certificateFormOf(switches) === 'aggregate'}
+      />
+    {/if}
   </section>
 {/if}
 
@@ -117,10 +129,6 @@
     text-wrap: pretty;
   }
 
-  .status:not(.trouble)::first-letter {
-    text-transform: uppercase;
-  }
-
   .trouble {
     color: var(--unknown);
   }
@@ -141,8 +149,25 @@
     text-wrap: pretty;
   }
 
+  /* A slide is wide and low, so the words stand beside the tree. */
+  .saved {
+    grid-template: auto auto auto 1fr / minmax(0, 1fr) 290px;
+    column-gap: var(--s4);
+
+    .tree {
+      grid-area: 1 / 1 / -1;
+      align-self: start;
+    }
+
+    /* The stages of the pipeline then arrange themselves as on a phone. */
+    > :global(ol) {
+      container-type: inline-size;
+      white-space: nowrap;
+    }
+  }
+
   @media (--narrow) {
-    .status {
+    section:not(.saved) .status {
       min-height: 2.7em;
     }
   }
@@ -152,7 +177,7 @@
       min-height: 2.7em;
     }
 
-    .tree {
+    section:not(.saved) .tree {
       max-height: 40vh;
     }
   }

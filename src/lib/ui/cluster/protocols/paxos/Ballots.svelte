@@ -6,7 +6,7 @@
   import { currentSlotOf, reportedSlotsOf, ballotGridOf } from './ballot-grid.ts';
 
   /** A global view of one slot: what each acceptor has promised and accepted, and who has learned the result. */
-  const { seats, time, Explained }: ProtocolDetailProps = $props();
+  const { seats, time, isSaved, Explained }: ProtocolDetailProps = $props();
 
   /** The slot that the user has selected; `null` follows the current slot. */
   let pinned = $state<number | null>(null);
@@ -25,11 +25,15 @@
 {#if table}
   <section class="stack" aria-label="Ballots of slot {table.slot}">
     <header class="row wrap">
-      <button aria-label="Earlier slot" disabled={!neighbour(-1)} onclick={() => step(-1)}>
-        ‹
-      </button>
+      {#if !isSaved}
+        <button aria-label="Earlier slot" disabled={!neighbour(-1)} onclick={() => step(-1)}>
+          ‹
+        </button>
+      {/if}
       <strong><Text value="Slot {table.slot}" /></strong>
-      <button aria-label="Later slot" disabled={!neighbour(1)} onclick={() => step(1)}>›</button>
+      {#if !isSaved}
+        <button aria-label="Later slot" disabled={!neighbour(1)} onclick={() => step(1)}>›</button>
+      {/if}
       <span class="soft small">Seen from above: no replica sees this.</span>
     </header>
     <div class={['says row wrap', { unknown: table.chosen && table.knowers.length === 0 }]}>

@@ -12,7 +12,8 @@
     readonly observers: readonly SeatView[];
     readonly hasEarlier: boolean;
     readonly hasLater: boolean;
-    readonly onStep: (by: number) => void;
+    /** Without it, the header has no buttons. */
+    readonly onStep: ((by: number) => void) | undefined;
     readonly onObserver: (id: string) => void;
   }
   const { slot, colour, observer, observers, hasEarlier, hasLater, onStep, onObserver }: Props =
@@ -22,25 +23,29 @@
 
 <header class="row wrap">
   <div class="steps">
-    <button
-      class="quiet icon"
-      type="button"
-      aria-label="Earlier slot"
-      disabled={!hasEarlier}
-      onclick={() => onStep(-1)}
-    >
-      ‹
-    </button>
+    {#if onStep}
+      <button
+        class="quiet icon"
+        type="button"
+        aria-label="Earlier slot"
+        disabled={!hasEarlier}
+        onclick={() => onStep(-1)}
+      >
+        ‹
+      </button>
+    {/if}
     <h3 class="number"><Text value="Slot {slot.n}" /></h3>
-    <button
-      class="quiet icon"
-      type="button"
-      aria-label="Later slot"
-      disabled={!hasLater}
-      onclick={() => onStep(1)}
-    >
-      ›
-    </button>
+    {#if onStep}
+      <button
+        class="quiet icon"
+        type="button"
+        aria-label="Later slot"
+        disabled={!hasLater}
+        onclick={() => onStep(1)}
+      >
+        ›
+      </button>
+    {/if}
   </div>
   <span class="view number" style:background={colour}><Text value="view {slot.view}" /></span>
   <span class="mono what">

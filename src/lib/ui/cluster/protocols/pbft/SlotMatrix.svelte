@@ -10,7 +10,7 @@
   import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
 
   /** One slot as one replica sees it: who voted, which votes count, and how many are missing. */
-  const { seats, Explained }: ProtocolDetailProps = $props();
+  const { seats, isSaved, Explained }: ProtocolDetailProps = $props();
 
   const marks = ['none', 'early', 'counted', 'late', 'conflicting'] as const;
 
@@ -47,7 +47,7 @@
       {observers}
       hasEarlier={at > 0}
       hasLater={at < rows.length - 1}
-      onStep={step}
+      onStep={isSaved ? undefined : step}
       onObserver={(id) => (chosenObserver = id)}
     />
     <VoteTable {matrix} {colour} />

@@ -5,8 +5,12 @@
   import CutMark from '#ui/cluster/signs/CutMark.svelte';
   import Zigzag from '#ui/cluster/signs/Zigzag.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import { capitalized } from '#ui/base/kit/text/names.ts';
+  import type { LegendFilter, LegendMark } from './legend-filter.ts';
 
   /** The part of the legend that explains links, log entries, term colours and unlabelled message dots. */
+  const { only }: LegendFilter = $props();
+  const shows = (mark: LegendMark): boolean => only?.has(mark) ?? true;
   const room = getRoomProtocol();
   const { terms, instances, isUnordered } = $derived(room.screen);
 </script>
@@ -21,7 +25,11 @@
 {/snippet}
 
 <ul>
-  {#each terms.dotLegend as dot (dot.meaning)}
+  {#each
+    terms.dotLegend.filter(({ shape, heavy }) =>
+      shows(`dot ${shape} ${heavy}`),
+    ) as dot (dot.meaning)
+  }
     <li>
       <svg viewBox="-12 -12 24 24" class="dot {dot.shape}" aria-hidden="true">
         {#if dot.heavy}
@@ -42,44 +50,54 @@
       <Text value={dot.meaning} />
     </li>
   {/each}
-  <li>
-    <svg viewBox="0 0 48 24" aria-hidden="true">
-      <path class="cut" d="M2 12H46" />
-      <g transform="translate(24 12)"><CutMark /></g>
-    </svg>
-    <Text value="Link cut both ways" />
-  </li>
-  <li>
-    <svg viewBox="0 0 48 24" aria-hidden="true">
-      <path class="cut" d="M2 12H46" />
-      <g transform="translate(28 12)"><CutMark isOneWay /></g>
-    </svg>
-    <Text value="Link cut in this direction only" />
-  </li>
-  <li>
-    <svg viewBox="0 0 48 24" aria-hidden="true"><path class="disturbed" d="M3 12H46" /></svg>
-    Link with delay or loss
-  </li>
-  <li>
-    <span class="sample">
-      <span class="zigzag"><Zigzag isHorizontal /></span>
-    </span><Text value="Partition: no message gets across" />
-  </li>
-  <li>
-    <span class="sample"><Badge symbol="compared" tone="fail" /></span>
-    <Text value="Replicas compared what a liar had told them. Its cards show who was told what" />
-  </li>
-  {#if !isUnordered}
+  {#if shows('cut')}
+    <li>
+      <svg viewBox="0 0 48 24" aria-hidden="true">
+        <path class="cut" d="M2 12H46" />
+        <g transform="translate(24 12)"><CutMark /></g>
+      </svg>
+      <Text value="Link cut both ways" />
+    </li>
+  {/if}
+  {#if shows('one way')}
+    <li>
+      <svg viewBox="0 0 48 24" aria-hidden="true">
+        <path class="cut" d="M2 12H46" />
+        <g transform="translate(28 12)"><CutMark isOneWay /></g>
+      </svg>
+      <Text value="Link cut in this direction only" />
+    </li>
+  {/if}
+  {#if shows('disturbed')}
+    <li>
+      <svg viewBox="0 0 48 24" aria-hidden="true"><path class="disturbed" d="M3 12H46" /></svg>
+      Link with delay or loss
+    </li>
+  {/if}
+  {#if shows('partition')}
+    <li>
+      <span class="sample">
+        <span class="zigzag"><Zigzag isHorizontal /></span>
+      </span><Text value="Partition: no message gets across" />
+    </li>
+  {/if}
+  {#if shows('compared')}
+    <li>
+      <span class="sample"><Badge symbol="compared" tone="fail" /></span>
+      <Text value="Replicas compared what a liar had told them. Its cards show who was told what" />
+    </li>
+  {/if}
+  {#if !isUnordered && shows('entries')}
     <li>
       {@render entry(instances?.values[1], 'solid')}
-      <span>
-        <span class="word"><Text value={terms.committedWord} /></span>, as this replica reports
-      </span>
+      <Text value="{capitalized(terms.committedWord)}, as this replica reports" />
     </li>
     <li>
       {@render entry(instances && 'open', 'dashed')}
       <Text value="{instances ? 'Begun' : `In the ${terms.log}`}, not yet {terms.committedWord}" />
     </li>
+  {/if}
+  {#if !isUnordered && shows('eras')}
     <li>
       <span class="terms">
         {#each { length: eraColours } as _, i (i)}
@@ -88,9 +106,7 @@
           </i>
         {/each}
       </span>
-      <span>
-        <span class="word"><Text value={terms.eras} /></span>; the colours repeat after six
-      </span>
+      <Text value="{capitalized(terms.eras)}; the colours repeat after six" />
     </li>
   {/if}
 </ul>
@@ -194,14 +210,6 @@
   .entry b,
   .solid.filled {
     background: var(--era);
-  }
-
-  .word {
-    display: inline-block;
-  }
-
-  .word::first-letter {
-    text-transform: uppercase;
   }
 
   .terms {

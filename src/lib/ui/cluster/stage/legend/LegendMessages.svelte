@@ -2,17 +2,22 @@
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
+  import type { LegendFilter } from './legend-filter.ts';
 
   /** Explains the letters on messages, if the protocol uses any. */
+  const { only }: LegendFilter = $props();
   const room = getRoomProtocol();
   const terms = $derived(room.screen.terms);
+  const shown = $derived(
+    terms.letters.filter(({ letters }) => only?.has(`letters ${letters}`) ?? true),
+  );
 </script>
 
-{#if terms.letters.length > 0}
+{#if shown.length > 0}
   <section>
-    <h3>Messages</h3>
+    {#if !only}<h3>Messages</h3>{/if}
     <dl>
-      {#each terms.letters as { letters, name, meaning } (letters)}
+      {#each shown as { letters, name, meaning } (letters)}
         <dt>
           <b style:background={eraColour(3, terms.firstEra)}><Text value={letters} /></b>
         </dt>

@@ -8,8 +8,10 @@
   import RingNode from '../ring/RingNode.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { Membership } from '#runtime/room/membership.ts';
+  import type { LegendFilter, LegendMark } from './legend-filter.ts';
 
   /** Explains how replicas look. The same component draws them in the ring. */
+  const { only }: LegendFilter = $props();
   const room = getRoomProtocol();
   const words = $derived(room.screen.terms);
   const id = '0'.repeat(32) as ReplicaId;
@@ -51,20 +53,28 @@
     colour: valueColour(word),
     isBehind: false,
   });
-  const pizza = faceOf('pizza');
+  // In a saved picture, a sample word would seem to be one that somebody wrote.
+  const sample = $derived({ ...faceOf('pizza'), ...(only && { word: 'value' }) });
 
   interface Sample extends Pick<LookContext, 'face' | 'isCutOff'> {
+    readonly mark: LegendMark;
     readonly seat: SeatView;
     readonly words: string | null;
   }
-  const copies: readonly Sample[] = [
-    { seat: follower, words: 'A copy of the store. It shows the last write that it has executed' },
+  const copies: readonly Sample[] = $derived([
     {
+      mark: 'copy',
       seat: follower,
-      face: { ...faceOf('soup'), isBehind: true },
+      words: 'A copy of the store. It shows the last write that it has executed',
+    },
+    {
+      mark: 'pale',
+      seat: follower,
+      face: { ...(only ? sample : faceOf('soup')), isBehind: true },
       words: 'Pale: this copy is behind, or may be out of date',
     },
     {
+      mark: 'fork',
       seat: {
         ...follower,
         fork: { of: 'command', index: 1, sides: [{ digest: '', seats: [id] }] },
@@ -72,30 +82,47 @@
       words:
         'Part of a fork: copies have committed different things (≠). A later write can hide that, but not repair it',
     },
-  ];
+  ]);
   const nodes: readonly Sample[] = $derived([
     ...(room.screen.instances ? [] : copies),
-    { seat: seat('leader'), words: words.roleLegend.leader },
-    { seat: seat('candidate'), words: words.roleLegend.candidate },
-    { seat: { ...follower, timer: { setAt: 0, ticks: 3_000 } }, words: words.roleLegend.follower },
+    { mark: 'leader', seat: seat('leader'), words: words.roleLegend.leader },
+    { mark: 'candidate', seat: seat('candidate'), words: words.roleLegend.candidate },
     {
+      mark: 'timer',
+      seat: { ...follower, timer: { setAt: 0, ticks: 3_000 } },
+      words: words.roleLegend.follower,
+    },
+    {
+      mark: 'no news',
       seat: { ...follower, stale: true },
       words: 'No news: this is its last known state. “Slow, not dead”: its device still answers',
     },
-    { seat: seat('follower', 'crashed'), words: 'Crashed: only its disk is left' },
+    { mark: 'crashed', seat: seat('follower', 'crashed'), words: 'Crashed: only its disk is left' },
     {
+      mark: 'wiped',
       seat: seat('follower', 'wiped'),
       words: 'Its disk was wiped: its seat stays empty until the cluster is changed',
     },
-    { seat: follower, words: 'Cut off: it reaches no other replica', isCutOff: true },
-    { seat: seat('follower', 'paused'), words: 'Paused by its owner' },
-    { seat: seat('follower', 'frozen'), words: 'Frozen with the whole room' },
-    { seat: { ...follower, disk: { type: 'lying' } }, words: 'Its clock or its disk has a fault' },
     {
+      mark: 'cut off',
+      seat: follower,
+      words: 'Cut off: it reaches no other replica',
+      isCutOff: true,
+    },
+    { mark: 'paused', seat: seat('follower', 'paused'), words: 'Paused by its owner' },
+    { mark: 'frozen', seat: seat('follower', 'frozen'), words: 'Frozen with the whole room' },
+    {
+      mark: 'device',
+      seat: { ...follower, disk: { type: 'lying' } },
+      words: 'Its clock or its disk has a fault',
+    },
+    {
+      mark: 'declared',
       seat: { ...follower, liar: 'declared' },
       words: 'Lying: its owner says so, but nothing proves it',
     },
     {
+      mark: 'convicted',
       seat: { ...follower, liar: 'convicted' },
       words: 'Convicted: its own signatures prove a lie',
     },
@@ -103,7 +130,14 @@
 </script>
 
 <ul>
-  {#each nodes.filter((node) => node.words) as { seat, words, isCutOff, face = pizza } (words)}
+  {#each
+    nodes.filter(({ mark, words }) => words && (only?.has(mark) ?? true)) as {
+      seat,
+      words,
+      isCutOff,
+      face = sample,
+    } (words)
+  }
     <li class="row loose">
       <span class="sign">
         <RingNode

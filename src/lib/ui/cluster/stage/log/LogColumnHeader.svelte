@@ -22,7 +22,7 @@
 
 <span class={['owner', { upright: isUpright }]}>
   <span class="who">
-    {#if isLeading(seat)}<Icon name="crown" size={13} />{/if}
+    {#if isLeading(seat)}<Icon name="crown" size="1.1em" />{/if}
     <span class={['name ellipsis', { mine: seat.mine }]} translate="no">{seat.name}</span>
   </span>
   {#if heardLaterMs > 0}
@@ -68,7 +68,7 @@
   }
 
   .note {
-    font-size: 10px;
+    font-size: max(10px, 0.6em);
     font-weight: var(--regular);
     letter-spacing: -0.03em;
     overflow-wrap: normal;

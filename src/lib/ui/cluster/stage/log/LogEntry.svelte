@@ -82,22 +82,22 @@
     gap: 0;
     width: 100%;
     min-width: 0;
-    min-height: 22px;
+    min-height: 2em;
     padding: 1px;
     overflow: hidden;
     color: var(--on-term);
-    font-size: 11px;
-    line-height: 18px;
+    font-size: var(--entry-font, 11px);
+    line-height: calc(2em - 4px);
     background: none;
-    border: 1.5px dashed var(--line-strong);
+    border: var(--entry-edge, 1.5px) dashed var(--line-strong);
     border-radius: 4px;
   }
 
   .committed {
     padding: 0;
-    line-height: 20px;
+    line-height: calc(2em - 2px);
     background: var(--era);
-    border: 1.5px solid var(--ink-soft);
+    border: var(--entry-edge, 1.5px) solid var(--ink-soft);
   }
 
   .older {

@@ -6,14 +6,13 @@
   import { logColumns } from './columns.ts';
   import LogCommand from './LogCommand.svelte';
   import LogEntry from './LogEntry.svelte';
-  import { batchText } from '#ui/cluster/model/batch-text.ts';
   import LogColumnHeader from './LogColumnHeader.svelte';
   import {
+    describeLogCell,
     highestTermIn,
     logRows,
     notStoredReasonAt,
     versionLabelsOf,
-    type LogCell,
   } from './log-rows.ts';
   import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
@@ -42,16 +41,6 @@
   const { indexPx, commandPx, cellPx, isUpright, isStacked, charactersMax } = $derived(
     logColumns(width, names, { index: newest, mark: terms.eraLabel(highestTermIn(rows)) }),
   );
-
-  function title(seat: SeatView, index: number, cell: LogCell): string {
-    if (cell.kind === 'none') return `${seat.name} holds nothing in ${terms.entry} ${index}`;
-    const done = cell.committed ? terms.committedWord : `not ${terms.committedWord}`;
-    const notStored = notStoredReasonAt(seat, index);
-    const state = notStored ? `${done}, ${notStored}` : done;
-    if (cell.kind === 'older')
-      return `${seat.name}, ${terms.entry} ${index}, ${state}, no longer shown`;
-    return `${seat.name}, ${terms.entry} ${index}, ${terms.era} ${cell.entry.term}, ${state}: ${batchText(cell.entry.batch) || terms.noop}`;
-  }
 
   /** Keeps the newest row in sight when the table grows or its frame shrinks, unless somebody has scrolled up to read. */
   const follow: Attachment<HTMLElement> = (node) => {
@@ -103,7 +92,7 @@
               {const cell = $derived(row.cells[i] ?? ({ kind: 'none' } as const))}
               <td
                 class={{ frontier: seat.summary?.commitIndex === row.index, stale: seat.stale }}
-                title={title(seat, row.index, cell)}
+                title={describeLogCell(seat, row.index, cell, terms)}
               >
                 <LogEntry
                   {cell}

@@ -1,5 +1,6 @@
 /** The rows of the log table, from the newest entries that each replica shows. */
 import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { putLunch, sampleWords } from '#runtime/controls/sample-commands.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import {
@@ -77,6 +78,22 @@ export type NotStoredReason = 'only in memory' | 'lost in the crash';
 export function notStoredReasonAt(seat: SeatView, index: number): NotStoredReason | null {
   if (!seat.unstored || index <= seat.unstored.storedIndex || !holds(seat, index)) return null;
   return isReplicaDown(seat) ? 'lost in the crash' : 'only in memory';
+}
+
+/** The cell of `seat` at `index` in words, for its tooltip. */
+export function describeLogCell(
+  seat: SeatView,
+  index: number,
+  cell: LogCell,
+  terms: Terms,
+): string {
+  if (cell.kind === 'none') return `${seat.name} holds nothing in ${terms.entry} ${index}`;
+  const done = cell.committed ? terms.committedWord : `not ${terms.committedWord}`;
+  const notStored = notStoredReasonAt(seat, index);
+  const state = notStored ? `${done}, ${notStored}` : done;
+  if (cell.kind === 'older')
+    return `${seat.name}, ${terms.entry} ${index}, ${state}, no longer shown`;
+  return `${seat.name}, ${terms.entry} ${index}, ${terms.era} ${cell.entry.term}, ${state}: ${batchText(cell.entry.batch) || terms.noop}`;
 }
 
 /**

@@ -8,7 +8,8 @@ import type { InputRefusal } from '#runtime/host/receipts.ts';
 import type { DeskView, RowView } from '#runtime/tab/desk-view.ts';
 import { withoutRuleIds } from '#ui/base/kit/text/rule-ids.ts';
 import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
-import { batchLabelOf, capitalized } from '#ui/cluster/message/message-text.ts';
+import { capitalized } from '#ui/base/kit/text/names.ts';
+import { batchLabelOf } from '#ui/cluster/message/message-text.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import type { DeskPanelActions } from '../desk-panel-view.ts';
 

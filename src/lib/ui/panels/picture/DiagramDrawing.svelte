@@ -49,7 +49,7 @@
     const { terms, isUnordered } = room.screen;
     return sentences(
       'Time runs downwards. A dot is a step, a line a message, and a pale line an answer.',
-      'A short dashed line has no known arrival.',
+      'A short dashed line has no known arrival, and a dotted replica does not run.',
       !isUnordered && `A column has the colour of its ${terms.era}.`,
       '(+2) counts the other steps in a row.',
       `Rows ${first + 1} to ${last + 1} of ${steps.end}${hasRoutine ? '' : ', without routine messages'}.`,
@@ -171,7 +171,7 @@
   }
 
   .legend {
-    margin: var(--s2) 8% 0 0;
+    margin: var(--s2) 10% 0 0;
     font-size: var(--t-s);
   }
 </style>

@@ -58,7 +58,7 @@
   .legend :global(ul) {
     display: flex;
     flex-wrap: wrap;
-    gap: 0 var(--s5);
+    gap: 0 var(--s6);
     align-items: center;
     justify-content: center;
   }

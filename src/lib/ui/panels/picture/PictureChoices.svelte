@@ -89,7 +89,8 @@
     const { length } = picture.seats;
     if (kind === 'messages') return Math.max(960, 480 + 44 * length);
     if (kind === 'stage') return length > 16 ? 1_440 : length > 7 ? 1_200 : 960;
-    return length > 7 ? 960 : 760;
+    if (length > 7) return 960;
+    return kind === 'closeUp' ? 800 : 760;
   });
 </script>
 

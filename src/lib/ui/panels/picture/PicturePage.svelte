@@ -109,7 +109,7 @@
 
   /* The margin is room for a wider font. */
   figcaption {
-    margin-right: 8%;
+    margin-right: 10%;
     font-size: calc(16 * var(--unit));
     overflow-wrap: anywhere;
   }

@@ -93,7 +93,8 @@
       <p class="soft">
         <Text
           value="A dashed block is proposed, a pale one is certified, and a filled one is committed.
-          A line is a quorum certificate (QC), with the number of its signers."
+          A line is a quorum certificate (QC), with the number of its signers. A tick names the replicas
+          that have committed up to a block, and a lock those that are locked on it."
         />
       </p>
     {:else}
@@ -157,6 +158,11 @@
     .tree {
       grid-area: 1 / 1 / -1;
       align-self: start;
+    }
+
+    /* The margin is room for a wider font. */
+    > p {
+      margin-right: var(--s4);
     }
 
     /* The stages of the pipeline then arrange themselves as on a phone. */

@@ -6,6 +6,7 @@
   import ThemeToggle from '#ui/base/kit/controls/ThemeToggle.svelte';
   import { isEmbedded } from '#ui/base/share/embed-context.ts';
   import Text from '#ui/base/translation/Text.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import SavePictureButton from '#ui/panels/picture/SavePictureButton.svelte';
 
   /** The menu of a `TopBar`. Its last group holds the items that affect only this screen. */
@@ -22,6 +23,8 @@
     readonly onLegend?: () => void;
     /** Opens *Save the picture*. Omit it if the screen draws no cluster, or has the button in its bar. */
     readonly onPicture?: (() => void) | undefined;
+    /** The guide to this screen, as in `GuideLink`. These screens have no footer that would lead there. */
+    readonly guide: string;
     readonly onLeave: () => void;
   }
   const {
@@ -31,6 +34,7 @@
     screenItems,
     onLegend,
     onPicture,
+    guide,
     onLeave,
   }: Props = $props();
 </script>
@@ -45,6 +49,7 @@
         <Icon name="help" />Legend
       </button>
     {/if}
+    <GuideLink to={guide} />
     <ThemeToggle isTool />
     {#if !isEmbedded()}
       <button type="button" onclick={onLeave}>

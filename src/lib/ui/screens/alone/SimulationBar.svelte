@@ -84,6 +84,7 @@
     {#if isEmbedded()}<OpenInSynod />{/if}
     <BarMenu
       label="Menu"
+      guide="simulated-cluster"
       onLegend={() => onSheet('legend')}
       onPicture={hasPictureButton ? undefined : onPicture}
       onLeave={onClose}

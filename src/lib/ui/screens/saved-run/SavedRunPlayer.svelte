@@ -110,6 +110,7 @@
           {#if wide.current}<SavePictureButton onclick={onPicture} />{/if}
           <BarMenu
             label="Menu"
+            guide="leading-a-workshop#saving-a-run"
             onLegend={() => (sheet = 'legend')}
             onPicture={wide.current ? undefined : onPicture}
             onLeave={onClose}

@@ -45,7 +45,7 @@ const logCell = (page: Page, name: string, rest: RegExp) =>
   page.getByTitle(new RegExp(`^${name}, entry ${rest.source}`));
 
 test('Figure 8 stops at its letters, and its two endings are compared', async ({ page }) => {
-  await page.goto('/');
+  await page.goto('/#/scenarios');
   await press(page.getByRole('link', { name: /Figure 8: on a majority/ }));
   await playFastest(page);
   for (const letter of ['(a)', '(b)', '(c)', '(d)']) {

@@ -2,6 +2,7 @@
   import { untrack, type Snippet } from 'svelte';
   import { protocolNamed } from '#protocols/registry.ts';
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { diagramExcerptOf } from '#ui/cluster/diagram/excerpt.ts';
   import type { SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
@@ -140,10 +141,15 @@
     {/if}
   {/snippet}
 </PicturePreview>
+<div class="guide"><GuideLink to="pictures" title="Saving a picture" /></div>
 
 <style>
   .choices {
     margin-top: calc(-1 * var(--s1));
+  }
+
+  .guide {
+    margin-block: calc(-1 * var(--s4));
   }
 
   .slider {

@@ -86,7 +86,7 @@
   .preview {
     position: relative;
     width: 100%;
-    max-height: max(130px, 92dvh - 220px);
+    max-height: max(130px, 92dvh - 250px);
     aspect-ratio: 16 / 9;
     background: var(--sunken);
     outline: 1px solid var(--line);

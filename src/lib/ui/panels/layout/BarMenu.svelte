@@ -7,6 +7,7 @@
   import { isEmbedded } from '#ui/base/share/embed-context.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import GuideLink from '#ui/base/site/GuideLink.svelte';
+  import SavePictureButton from '#ui/panels/picture/SavePictureButton.svelte';
 
   /** The menu of a `TopBar`. Its last group holds the items that affect only this screen. */
   interface Props {
@@ -20,16 +21,28 @@
     readonly screenItems?: Snippet;
     /** Opens the legend. Omit it on screens that draw no cluster. */
     readonly onLegend?: () => void;
+    /** Opens *Save the picture*. Omit it if the screen draws no cluster, or has the button in its bar. */
+    readonly onPicture?: (() => void) | undefined;
     /** The guide to this screen, as in `GuideLink`. These screens have no footer that would lead there. */
     readonly guide: string;
     readonly onLeave: () => void;
   }
-  const { label, waiting = 0, children, screenItems, onLegend, guide, onLeave }: Props = $props();
+  const {
+    label,
+    waiting = 0,
+    children,
+    screenItems,
+    onLegend,
+    onPicture,
+    guide,
+    onLeave,
+  }: Props = $props();
 </script>
 
 <Menu {label} icon="menu" {waiting}>
   {@render children?.()}
   <MenuGroup title="This screen">
+    {#if onPicture}<SavePictureButton onclick={onPicture} />{/if}
     {@render screenItems?.()}
     {#if onLegend}
       <button type="button" aria-haspopup="dialog" aria-keyshortcuts="?" onclick={onLegend}>

@@ -52,6 +52,7 @@
   guide="leading-a-workshop#a-room-without-a-lesson"
   waiting={seatTransfers.length + behindPeople}
   onLegend={() => onSheet('legend')}
+  onPicture={() => onSheet('picture')}
   onLeave={actions.leave}
 >
   {#if header.facilitator}

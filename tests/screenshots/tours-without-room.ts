@@ -60,6 +60,10 @@ const pages: ScreenshotTour = async (context, screenshotter) => {
   await screenshotter.screen(page, 'about');
   await open(page, '#/learn', 'The short path');
   await screenshotter.screen(page, 'learn');
+  await open(page, '#/search?q=certificate', 'The best matches');
+  await screenshotter.screen(page, 'search');
+  await open(page, '#/guides/first-workshop', 'The day before');
+  await screenshotter.screen(page, 'guide');
   await open(page, '#/protocols', 'CometBFT');
   await screenshotter.screen(page, 'protocols');
   await open(page, '#/protocols/pbft', 'isPrepared');

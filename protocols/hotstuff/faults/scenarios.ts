@@ -88,17 +88,17 @@ export const scenarios: readonly Scenario[] = [
           {
             at: 21,
             title: 'One-chain',
-            text: 'One-chain: the block of view 2 carries the certificate for “teal”. That certifies “teal”, but does not yet lock or commit it.',
+            text: 'The block of view 2 carries the certificate for “teal”. That certifies “teal”, but does not yet lock or commit it.',
           },
           {
             at: 27,
             title: 'Two-chain',
-            text: 'Two-chain: the block of view 3 carries a second certificate in a row. Every replica that sees it locks the block with “teal”.',
+            text: 'The block of view 3 carries a second certificate in a row. Every replica that sees it locks the block with “teal”.',
           },
           {
             at: 33,
             title: 'Three-chain',
-            text: 'Three-chain: the blocks of views 1, 2 and 3 are certified, and each is the parent of the next. So every replica commits “teal”.',
+            text: 'The blocks of views 1, 2 and 3 are certified, and each is the parent of the next. So every replica commits “teal”.',
           },
         ],
       },

@@ -14,6 +14,12 @@ import { checkOutcomeOf, setEditorText } from '../../e2e/helpers/code-page.ts';
 import { pressInRoomMenu, saveFromRecordingSheet } from '../../e2e/helpers/controls.ts';
 import { deskOn, openDesk } from '../../e2e/helpers/desk.ts';
 import {
+  choosePicture,
+  openPictureSheet,
+  pictureSheet,
+  savePicture,
+} from '../../e2e/helpers/picture.ts';
+import {
   buttonNamed,
   chooseProtocol,
   enterName,
@@ -116,6 +122,12 @@ export const timeRoom = (url: string, { protocol, seats, writes }: WaitingRoom) 
     await page.evaluate((count) => synod.screen.facilitatorActions.chooseSeats(count), seats);
     await time('start', () => startCluster(page, 1));
     await page.evaluate(writeInTurn, writes);
+    await time('picture', async () => {
+      await openPictureSheet(page);
+      await choosePicture(page, 'Messages');
+      await savePicture(page, 'PNG');
+    });
+    await press(pictureSheet(page).getByRole('button', { name: 'Close' }));
     await time('desk', () => openDesk(page));
     await press(deskOn(page).getByRole('button', { name: 'Close the messages' }));
 

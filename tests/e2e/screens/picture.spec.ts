@@ -58,6 +58,17 @@ test(
   },
 );
 
+test('a scenario that has not begun offers the picture of its outcome', async ({ page }) => {
+  await page.goto('/#/scenarios/hotstuff/three-chain');
+  await expect(page.getByRole('tab', { name: 'Log', selected: true })).toBeVisible();
+  const sheet = await openPictureSheet(page);
+  await expect(sheet.getByRole('radio', { name: 'Three-chain' })).toBeChecked();
+  const { name, words } = await saveSvg(page);
+  expect(name).toBe('synod-hotstuff-three-chain-chain.svg');
+  expect(words).toContain('So every replica commits “teal”.');
+  expect(words).toContain('S1 leads view 4');
+});
+
 test('Figure 8 is saved in rows, by keyboard, and the diagram can leave out STATUS', async ({
   page,
 }) => {
@@ -123,6 +134,5 @@ test('[T6] no picture of a room or of its saved run has a hidden value', async (
   await loadFresh(page, '/#/rooms');
   await page.getByLabel('Play a saved run again').setInputFiles(run);
   await watchRoom(page);
-  await page.keyboard.press('End');
   await expectHidden();
 });

@@ -62,6 +62,13 @@ export function pictureFileName(
   scenario: PictureScenario | undefined,
   kind: string,
 ): string {
-  const words = ['synod', header.protocol, scenario?.name, scenario?.stop?.title, kind].join(' ');
-  return (words.toLowerCase().match(/[a-z\d]+/g) ?? []).join('-');
+  const parts = ['synod', header.protocol, scenario?.name, scenario?.stop?.title, kind];
+  const slugs = parts.flatMap(
+    (part) =>
+      part
+        ?.toLowerCase()
+        .match(/[a-z\d]+/g)
+        ?.join('-') ?? [],
+  );
+  return [...new Set(slugs)].join('-');
 }

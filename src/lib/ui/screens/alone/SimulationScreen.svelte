@@ -73,6 +73,9 @@
 
   function onSheet(next: SimulationSheet) {
     timeTravel.show(timeTravel.position);
+    // Before a scenario has begun, there is nothing to draw. Its last stop shows the outcome.
+    const outcome = cluster.version.stops.findLast(({ steps }) => !steps);
+    if (next === 'picture' && cluster.event === 0 && outcome) void cluster.goToStop(outcome);
     sheet = next;
   }
 

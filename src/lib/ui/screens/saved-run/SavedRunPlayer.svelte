@@ -45,10 +45,13 @@
 
   const timeTravel = new TimeTravel({ run: () => run, broadcast: null });
   setTimeTravel(() => timeTravel);
+  /** Where the player has opened, unless a link named a moment. */
+  let beginning: number | null = null;
   onMount(() => {
     // At the very start no replica has reported yet, so there is nothing to see.
     const heardAt = firstTimeMatching(run, ({ seats }) => !seats.some(isAwaitingFirstReport));
     timeTravel.show(at > 0 ? at - wallClockOf(run, 0) : (heardAt ?? 0));
+    if (at === 0) beginning = timeTravel.position;
   });
   $effect(() => timeTravel.publish());
   $effect(() => () => {
@@ -66,7 +69,12 @@
   const wide = new MediaQuery(media.wide);
   const phone = new MediaQuery(media.phone);
   let sheet = $state<'legend' | 'picture' | null>(null);
-  const onPicture = () => (sheet = 'picture');
+
+  /** At the beginning there is nothing to draw yet, so the picture is that of the end. */
+  function onPicture() {
+    if (timeTravel.position === beginning) timeTravel.live();
+    sheet = 'picture';
+  }
 
   /** The simulated cluster that replaces the player after *Carry on from here*, or `null`. */
   let setup = $state.raw<Promise<SimulationSetup> | null>(null);

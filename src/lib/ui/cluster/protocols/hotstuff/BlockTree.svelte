@@ -9,7 +9,7 @@
   import { blockPipelineOf, type ChainVariant } from './pipeline.ts';
   import PipelineStages from './PipelineStages.svelte';
   import { treeRowsOf, type TreeTableRow } from './tree-rows.ts';
-  import { describeLeaders, describeChainStall } from './view-change-text.ts';
+  import { describeLeaders, isChainAtRest, describeChainStall } from './view-change-text.ts';
   import { mergeBlockTrees } from './merged-tree.ts';
   import TreeLines from './TreeLines.svelte';
   import TreeRow from './TreeRow.svelte';
@@ -28,7 +28,9 @@
   const layout = $derived(merged ? layoutBlockTree(rows, merged) : null);
   const pipeline = $derived(merged ? blockPipelineOf(merged, variant) : null);
   const trouble = $derived(merged ? describeChainStall(merged, pipeline?.waits ?? '') : '');
-  const rest = $derived(merged?.frontier.tree.resting ? 'Nothing to order: the chain rests.' : '');
+  const rest = $derived(
+    merged && isChainAtRest(merged) ? 'Nothing to order: the chain rests.' : '',
+  );
   const pipelineText = $derived(capitalized(`${pipeline?.text ?? ''}.`));
   const blocks = $derived(rows.filter((row) => row.kind === 'block'));
   const chosen = $derived(blocks.find(({ block }) => block.digest === pinned) ?? blocks.at(-1));

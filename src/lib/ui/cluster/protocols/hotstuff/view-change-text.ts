@@ -44,15 +44,20 @@ export function describeSkippedViews(view: number, merged: MergedBlockTree): str
   return `no block, given up by ${formatVoterNames(places, merged)}`;
 }
 
+/** Whether nothing waits to be ordered, and the current view has no block. A chain's last block may still lack its votes. */
+export const isChainAtRest = ({ frontier: { tree }, blocks }: MergedBlockTree): boolean =>
+  tree.resting && !blocks.some(({ view }) => view === tree.view);
+
 /**
  * Names the leaders: `Ben leads view 7, next Cleo, Dan and Ana`. In an idle chain it says "will lead", because the ring
  * still shows the previous leader.
  */
-export function describeLeaders({ frontier, names }: MergedBlockTree): string {
-  const { leaders, view, resting } = frontier.tree;
+export function describeLeaders(merged: MergedBlockTree): string {
+  const { names } = merged;
+  const { leaders, view } = merged.frontier.tree;
   const [leader, ...next] = leaders.map((place) => names[place] ?? '?');
   const then = next.length > 0 ? `, next ${joinNames(next)}` : '';
-  return `${leader ?? 'Somebody'} ${resting ? 'will lead' : 'leads'} view ${view}${then}.`;
+  return `${leader ?? 'Somebody'} ${isChainAtRest(merged) ? 'will lead' : 'leads'} view ${view}${then}.`;
 }
 
 /** Explains why the chain does not grow; empty if it does. `waits` is the pipeline's text about a blocked commit. */

@@ -23,6 +23,7 @@ test.each([
   ['[here](#the-end)', '<a href="#/guides/a#the-end">here</a>'],
   ['[risks](../../SECURITY.md)', '<a href="#/guides/security">risks</a>'],
   ['[Raft](../../protocols/raft/README.md)', '<a href="#/protocols/raft">Raft</a>'],
+  ['[Jolteon](../../protocols/hotstuff/README.md)', '<a href="#/protocols/jolteon">'],
   ['[MIT](../../LICENSE)', '<a rel="external" href="licences.txt">MIT</a>'],
   ['[Node](https://nodejs.org)', '<a target="_blank" rel="noreferrer" href="https://nodejs.org">'],
   [

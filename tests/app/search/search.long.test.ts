@@ -41,12 +41,16 @@ test.each([
   expect(firstHit(query).entry.href).toBe(`#/${path}`);
 });
 
-test.each(['append entries', 'APPEND-ENTRIES', ' appendentries ', 'AppendEnt', 'apendentries'])(
-  '“%s” finds AppendEntries',
-  (query) => {
-    expect(firstHit(query).title).toBe('AppendEntries');
-  },
-);
+test.each([
+  'append entries',
+  'APPEND-ENTRIES',
+  ' appendentries ',
+  'AppendEnt',
+  'apendentries',
+  'appendentires',
+])('“%s” finds AppendEntries', (query) => {
+  expect(firstHit(query).title).toBe('AppendEntries');
+});
 
 test('every lesson and scenario is among the first three hits for its title', async () => {
   const scenarios = (await loadScenarioGalleries()).flatMap((one) => [

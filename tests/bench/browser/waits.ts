@@ -70,7 +70,11 @@ async function writeInTurn(count: number): Promise<void> {
   const { session } = synod.screen;
   for (let i = 0; i < count; i++) {
     await new Promise<void>((resolve) => {
-      const stop = session.listen(({ type }) => type === 'settled' && (stop(), resolve()));
+      const stop = session.listen(({ type }) => {
+        if (type !== 'settled') return;
+        stop();
+        resolve();
+      });
       session.run.submit({ op: 'put', key: `key${i % 40}`, value: `value ${i}` });
     });
   }
@@ -114,7 +118,8 @@ export const timeRoom = (url: string, { protocol, seats, writes }: WaitingRoom) 
     const row: Record<string, number> = {};
     const time = async (name: string, work: () => Promise<unknown>) =>
       void (row[name] = await secondsOf(work));
-    const [run, transcript] = [join(folder, 'run.gz'), join(folder, 'signed.ndjson')];
+    const run = join(folder, 'run.gz');
+    const transcript = join(folder, 'signed.ndjson');
 
     await time('openLobby', () => startRoom(page, 'Ana', url));
     const link = page.url();

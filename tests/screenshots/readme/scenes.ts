@@ -26,6 +26,8 @@ const preview: ReadmeScene = async (context) => {
   await page.goto('/');
   const cluster = page.getByRole('region', { name: 'A running cluster' });
   await expect(cluster.getByRole('status')).toContainText('leads term 1', patiently);
+  // The picture's edge would cut through the headings of the cards.
+  await page.addStyleTag({ content: '.ways { visibility: hidden }' });
   return { 'preview.png': await shootAtSize(page, 1200, 630) };
 };
 

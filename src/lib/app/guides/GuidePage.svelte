@@ -48,6 +48,7 @@
   a {
     align-content: center;
     min-height: var(--touch);
+    padding-block: 6px;
     line-height: 1.25;
     text-decoration: none;
     outline-offset: -2px;

@@ -54,16 +54,17 @@ export function guideSectionsOf(text: string): GuideSection[] {
   return sections;
 }
 
-/** The page that shows a file of the repository; `null` if none does. */
-function addressOf(path: string, anchor: string): string | null {
+/** The page that shows a file of the repository; `null` if none does. The `label` chooses among the forms of a protocol. */
+function addressOf(path: string, anchor: string, label: string): string | null {
   const id = guideIdOf(path);
   if (id !== null) return guideAddress(id, anchor);
   if (path === 'LICENSE') return 'licences.txt';
   if (path === 'protocols/own/api.d.ts') return 'synod.d.ts';
   if (path === 'protocols/README.md') return '#/protocols';
-  const protocol = protocolNames.find(
+  const forms = protocolNames.filter(
     (name) => path === `protocols/${protocolNamed(name).folder}/README.md`,
   );
+  const protocol = forms.find((name) => protocolNamed(name).title === label) ?? forms[0];
   return protocol ? `#/protocols/${protocol}` : null;
 }
 
@@ -95,13 +96,12 @@ class GuideRenderer extends Renderer {
       return super.link(link).replace('<a', '<a target="_blank" rel="noreferrer"');
     const [file = '', anchor = ''] = link.href.split('#');
     const path = file ? this.#resolve(file) : this.#path;
-    const href = addressOf(path, anchor);
+    const label = plainTextOf(link.tokens);
+    const href = addressOf(path, anchor, label);
     if (href?.startsWith('#')) return super.link({ ...link, href });
     if (href) return super.link({ ...link, href }).replace('<a', '<a rel="external"');
     const name = `<code translate="no">${path}</code>`;
-    return path.endsWith(plainTextOf(link.tokens))
-      ? name
-      : `${this.parser.parseInline(link.tokens)} (${name})`;
+    return path.endsWith(label) ? name : `${this.parser.parseInline(link.tokens)} (${name})`;
   }
 
   /** With its size, a picture that loads late does not move the heading that a link has led to. */

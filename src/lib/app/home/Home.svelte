@@ -36,7 +36,10 @@
       title="Run a room"
       text="Guests scan a code, and every phone is a replica. Bots fill the free seats."
     >
-      <a class="button" href="#/rooms#starter">Start a room</a>
+      <div class="pair">
+        <a class="button" href="#/rooms#starter">Start a room</a>
+        <a class="button" href="#/rooms#workshops">Hold a workshop</a>
+      </div>
     </ActionCard>
     <ActionCard icon="qr" title="Join" text="The code is on the facilitator’s screen.">
       <RoomCodeForm {onFollow} />
@@ -90,6 +93,17 @@
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr));
     gap: var(--s4);
+  }
+
+  .pair {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2);
+  }
+
+  .pair a {
+    flex: auto;
+    padding-inline: var(--s2);
   }
 
   /* On a phone, the cluster comes before the sentences, so that the first screen shows it below the button. */

@@ -38,10 +38,13 @@ interface Attempt extends SearchOptions {
   readonly combineWith: 'AND' | 'OR';
 }
 
+/** How many letters of a word may be wrong. Two swapped letters count as two. */
+const typosMax = ({ length }: string): number => (length > 5 ? 2 : Number(length > 3));
+
 /** Each attempt asks for less than the one before. */
 const attempts: readonly Attempt[] = [
   { combineWith: 'AND' },
-  { combineWith: 'AND', fuzzy: (word) => word.length > 4 && Math.floor(word.length / 5) },
+  { combineWith: 'AND', fuzzy: typosMax },
   { combineWith: 'OR' },
 ];
 

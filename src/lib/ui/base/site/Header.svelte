@@ -103,6 +103,10 @@
   }
 
   @media (--not-wide) {
+    nav a {
+      padding-inline: var(--s2);
+    }
+
     .search span {
       display: none;
     }

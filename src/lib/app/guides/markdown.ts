@@ -92,7 +92,7 @@ class GuideRenderer extends Renderer {
   }
 
   override link(link: Tokens.Link): string {
-    if (URL.canParse(link.href))
+    if (/^https?:/.test(link.href))
       return super.link(link).replace('<a', '<a target="_blank" rel="noreferrer"');
     const [file = '', anchor = ''] = link.href.split('#');
     const path = file ? this.#resolve(file) : this.#path;

@@ -1,4 +1,4 @@
-/** The comparison of protocols: reached from the first page, with its own link, and each figure opens its run. */
+/** The comparison of protocols: reached from the list of protocols, with its own link, and each figure opens its run. */
 import { expectAccessible } from '../helpers/axe.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { press } from '../helpers/room.ts';
@@ -6,7 +6,7 @@ import { press } from '../helpers/room.ts';
 test('four protocols play one script, and a figure opens its run', async ({ page }) => {
   test.slow();
   const row = (name: RegExp) => page.getByRole('row', { name });
-  await page.goto('/');
+  await page.goto('/#/protocols');
   await press(page.getByRole('link', { name: /^Compare side by side/ }));
   await press(page.getByRole('radio', { name: 'n = 3' }));
   await expect(page).toHaveURL(/#\/compare\/leader-crashes\/3\/raft,multipaxos,vr,zab$/);

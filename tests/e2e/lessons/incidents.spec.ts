@@ -30,7 +30,10 @@ test('a phone shows the verdict, and the real case with links to its sources', a
     systems.map(({ product, version }) => `${product} (${version})`),
   );
   await expect(realCase.getByRole('definition')).toHaveText(systems.map(({ setting }) => setting));
-  await expect(realCase.getByRole('link')).toHaveText(sources.map(({ title }) => title));
+  await expect(realCase.getByRole('link')).toHaveText([
+    ...sources.map(({ title }) => title),
+    /^Guide: Real incidents/,
+  ]);
   await expectAccessible(page);
 });
 

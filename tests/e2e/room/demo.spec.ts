@@ -21,7 +21,15 @@ import {
 import { reactionsOn, sendButtonOn, wordFieldOn } from '../helpers/desk.ts';
 import { closeDetails } from '../helpers/details.ts';
 import { expect, test as base } from '../helpers/fixtures.ts';
-import { tabAt, buttonNamed, enterName, press, waitCommitted, writeKey } from '../helpers/room.ts';
+import {
+  tabAt,
+  buttonNamed,
+  enterName,
+  press,
+  waitCommitted,
+  writeKey,
+  setKeepWriting,
+} from '../helpers/room.ts';
 import { readRoomView } from '../helpers/screen.ts';
 import { watchWakeVideos } from '../helpers/wake-video.ts';
 
@@ -66,6 +74,8 @@ async function openBotInTab(page: Page, name: string): Promise<void> {
 
 /** From the suggestion after PBFT's conviction to a conviction by hand: at most eight presses, and one typed word. */
 async function lieByHand(page: Page): Promise<void> {
+  // If the desk stopped one of the room's own writes first, the line would not ask for a write.
+  await setKeepWriting(page, false);
   const clicks = await page.evaluateHandle(() => {
     const counter = { count: 0 };
     addEventListener('click', () => counter.count++, { capture: true });

@@ -103,6 +103,31 @@ export async function expectCachedVersion(page: Page, version: string): Promise<
   await expect.poll(serving, { timeout: 60_000 }).toContain(version);
 }
 
+/**
+ * Waits until the service worker of the next version serves `page`. If a tab fetches a file just when that worker is ready,
+ * it waits until Chromium stops the old one. Chromium does not stop a worker that a test is attached to, so the test does.
+ */
+export async function expectNextServiceWorker(page: Page): Promise<void> {
+  const devTools = await page.context().newCDPSession(page);
+  let old: string | undefined;
+  devTools.on('ServiceWorker.workerVersionUpdated', ({ versions }) => {
+    old ??= versions.find(({ scriptURL }) => !isNextScript(scriptURL))?.versionId;
+  });
+  await devTools.send('ServiceWorker.enable');
+  const activeScript = async () => {
+    const { isWaiting, script } = await page.evaluate(async () => {
+      const { waiting, active } = await navigator.serviceWorker.ready;
+      return { isWaiting: waiting !== null, script: active.scriptURL };
+    });
+    if (isWaiting && old) await devTools.send('ServiceWorker.stopWorker', { versionId: old });
+    return script;
+  };
+  await expect.poll(async () => isNextScript(await activeScript()), { timeout: 60_000 }).toBe(true);
+  await expectCachedVersion(page, nextVersion);
+}
+
+const isNextScript = (url: string): boolean => decodeURIComponent(url).includes(nextVersion);
+
 /** The versions of which the browser has a copy. */
 export const cachedVersionsOf = (page: Page): Promise<string[]> =>
   page.evaluate(async () => (await caches.keys()).map((name) => name.replace(/.* /, '')));

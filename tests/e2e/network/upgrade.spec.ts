@@ -22,6 +22,7 @@ import {
   builtVersion,
   cachedVersionsOf,
   expectCachedVersion,
+  expectNextServiceWorker,
   nextVersion,
   startUpgradableServer,
   type UpgradableServer,
@@ -71,7 +72,7 @@ test.describe('with a service worker', () => {
       await upgrade(site, ben);
       const fresh = await context.newPage();
       await fresh.goto(`${site.url}/#/about`);
-      await expectCachedVersion(fresh, nextVersion);
+      await expectNextServiceWorker(fresh);
       await expectCachedVersion(ben, nextVersion);
 
       await startLying(ben, 'G1');

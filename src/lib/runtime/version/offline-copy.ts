@@ -5,6 +5,8 @@ import { buildVersion, siteVersion } from './version.ts';
 const pauseMs = 2_000;
 /** A longer delay with jitter for rooms: a whole hall opens the link at once, and needs the Wi-Fi to join. */
 const hallPauseMs = { min: 15_000, spread: 30_000 };
+/** Chromium stops a service worker after 30 s without an event. */
+const keepAliveMs = 10_000;
 
 let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -26,8 +28,20 @@ async function register(): Promise<void> {
   if (!navigator.serviceWorker || (await siteVersion()) !== 'same') return;
   // The version is in the URL, not in the script. A changed script would let the browser start a download at any time.
   const script = `service-worker.js?${new URLSearchParams({ version: buildVersion })}`;
-  const { active } = await navigator.serviceWorker.register(script);
-  active?.postMessage(buildVersion);
+  const registration = await navigator.serviceWorker.register(script);
+  registration.active?.postMessage(buildVersion);
+  keepAliveUntilActive(registration);
+}
+
+/**
+ * While tabs fetch files, a new worker can wait minutes for the old one. If Chromium stops it meanwhile, the open tabs
+ * bypass it when it has taken over, and so lose their copy.
+ */
+export function keepAliveUntilActive(registration: ServiceWorkerRegistration): void {
+  const interval = setInterval(() => {
+    if (registration.waiting) registration.waiting.postMessage('keep-alive');
+    else if (!registration.installing) clearInterval(interval);
+  }, keepAliveMs);
 }
 
 /** Deletes the offline copy. Keeps it if the site is unreachable, because the page could not be reopened. Never rejects. */

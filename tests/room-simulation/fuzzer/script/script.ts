@@ -224,9 +224,14 @@ export class Script {
     return true;
   }
 
-  /** Its first tab sends what only the founder may send. The others do not, since f + 1 seats may send that too. */
+  /**
+   * Its first tab sends what only the founder may send, unless it is the founder of its group. The others do not, since
+   * f + 1 seats may send that too.
+   */
   giveOrders(): boolean {
-    const tabs = this.tabs.slice(0, 1);
+    const tabs = this.tabs
+      .slice(0, 1)
+      .filter(({ screen }) => screen?.session.run?.genesis.founder !== screen?.session.id);
     const orders: Command[] = [
       ...[...this.#earlier].map((member) => ({ op: 'withdraw', member }) as const),
       ...this.keys.slice(0, 3).map(({ id }) => ({ op: 'grant', member: id }) as const),

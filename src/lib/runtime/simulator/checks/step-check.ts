@@ -19,10 +19,13 @@ export interface StepCheck {
   beforeScriptStep?(step: ScriptStep): void;
 }
 
-/** The log indices of duplicate requests, which only got the result of their first execution. */
+/** The log indices of old requests. They got the result of their first execution, or the client table has dropped it. */
 export function repeatsIn(effects: ReplicaStep['effects']): ReadonlySet<number> {
   const indices = new Set<number>();
   for (const effect of effects) {
+    if (effect.type === 'apply' && !effect.result.ok && effect.result.error === 'forgotten') {
+      indices.add(effect.index);
+    }
     if (effect.type !== 'note') continue;
     const note = effect.note as { readonly note: string; readonly index: number };
     if (note.note === 'repeated') indices.add(note.index);

@@ -213,7 +213,7 @@ export class RecoveryCheck {
   /** Every member reads the newest write. Then the founder presses *Check what clients saw*. */
   async #judgeHistory(): Promise<RecoveryResult['verdict']> {
     const { founder } = this.#room;
-    const { answerMs, agreeMs } = this.#deadlines;
+    const { answerMs } = this.#deadlines;
     const key = this.#oracle.writes.acknowledged.at(-1)?.key;
     const header = founder.view?.header;
     if (!header || !key || !hasLog(protocolNamed(header.protocol))) return null;
@@ -232,14 +232,28 @@ export class RecoveryCheck {
       answerMs,
       () => readers.find((reader) => !hasRead(reader))?.name ?? null,
     );
-    founder.screen?.startLinearizabilityCheck(false);
-    // Until its next drawing, the screen may show an earlier verdict.
-    await this.#room.pass(redrawDelayMsMax);
+    return this.#checkWhatClientsSaw();
+  }
+
+  /** A demo that seats a guest begins a new epoch, which ends the check. Then the founder presses again. */
+  async #checkWhatClientsSaw(): Promise<RecoveryResult['verdict']> {
+    const { founder } = this.#room;
+    const epochOf = () => this.#session?.run?.genesis.epoch;
+    const press = () => {
+      founder.screen?.startLinearizabilityCheck(false);
+      return epochOf();
+    };
     const verdictOf = () => {
       const check = founder.view?.linearizability;
       return check?.state === 'done' ? check.verdict : null;
     };
-    await this.#expect('no verdict', agreeMs, () => (verdictOf() ? null : 'the check goes on'));
+    let pressedIn = press();
+    // Until its next drawing, the screen may show an earlier verdict.
+    await this.#room.pass(redrawDelayMsMax);
+    await this.#expect('no verdict', this.#deadlines.agreeMs, () => {
+      if (this.#session?.roomConfig?.seatsNewcomers && epochOf() !== pressedIn) pressedIn = press();
+      return verdictOf() ? null : 'the check goes on';
+    });
     return verdictOf();
   }
 

@@ -2,7 +2,7 @@
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import type { Effect, Ticks } from '#protocols/shared/contract/replica.ts';
+import { leaseTimer, type Effect, type Ticks } from '#protocols/shared/contract/replica.ts';
 import { rateLimitTimer, type AnswerCounts } from '#protocols/shared/kit/answers.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 import type { Receivers } from '#protocols/shared/log/transfers.ts';
@@ -269,7 +269,7 @@ export const timers = {
   heartbeat: 'heartbeat',
   checkQuorum: 'check quorum',
   commitNews: 'commit news',
-  lease: 'lease',
+  lease: leaseTimer,
 } as const;
 
 /** Starts or restarts `timer`. The host picks a random delay between `ticksMin` and `ticksMax`. */

@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import type { Effect } from '#protocols/shared/contract/replica.ts';
+import { leaseTimer, type Effect } from '#protocols/shared/contract/replica.ts';
 import { stopReasonWrite } from '#protocols/shared/log/durable.ts';
 import {
   type Configuration,
@@ -256,7 +256,7 @@ export const timers = {
   /** When this timer expires, the leader aborts its leadership transfer. */
   transfer: 'transfer',
   /** When this timer expires, the leader's read lease ends (R39). */
-  lease: 'lease',
+  lease: leaseTimer,
 } as const;
 
 /**

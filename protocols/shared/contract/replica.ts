@@ -66,6 +66,11 @@ export type Event<M> =
   /** The result of a job that the core requested with an `ask` effect since its last start. */
   | { readonly type: 'answer'; readonly answer: JobResult };
 
+/**
+ * The timer that ends a leader's lease. It may expire early, but never late. So the host also counts time against it that
+ * its own clock may have missed (K13).
+ */
+export const leaseTimer = 'lease';
 /** The host lets this timer expire when a lie with words begins, because an idle replica takes no step. Cores ignore it. */
 export const lieStartTimer = 'byzantine start';
 /**

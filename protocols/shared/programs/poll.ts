@@ -22,6 +22,7 @@ export class PollProgram implements Program<readonly string[], PollResult> {
   }
 
   step(event: ProgramEvent<readonly string[]>): Effects {
+    if (event.type === 'slept') return [];
     if (event.type === 'input') this.#keys = event.input;
     if (event.type === 'epoch') this.#keysByReadId.clear();
     if (event.type !== 'answer') return this.#pollKeys();

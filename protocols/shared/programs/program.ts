@@ -34,6 +34,11 @@ export type ProgramEvent<Input> =
   | { readonly type: 'answer'; readonly id: number; readonly result: Result }
   | { readonly type: 'timer'; readonly timer: string }
   /**
+   * {@link StepContext.now} has missed `ticks`, because the device slept. A wall clock that was set forward looks the same,
+   * so a program may shorten its own lease, but must not expire another's.
+   */
+  | { readonly type: 'slept'; readonly ticks: Ticks }
+  /**
    * The device's own cluster has a new epoch. Its unanswered commands get no answer, and may or may not have executed.
    * `isEmpty`: the epoch did not carry the data, or the device has missed the epoch before it.
    */

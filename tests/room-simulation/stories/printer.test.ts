@@ -220,6 +220,22 @@ describe('a phone that is locked while it prints', () => {
       }),
   );
 
+  test('[LK4] its lease counts a sleep that its monotonic clock misses, so only the prepared line is late', () =>
+    inRoom(
+      async (room, [ana, ben, cleo]) => {
+        await startPrinter(room, 'lock');
+        // The cut keeps the news of Ben's ticket away, but not her lines (LK9).
+        print(cleo);
+        await waitForClientText(room, cleo, 'Line 1 of 5');
+        performAction(cleo, { type: 'cutAll' });
+        await lockDuringPage(room, cleo, ben);
+        cleo.device.wake();
+        await room.pass(10_000);
+        expect(lastPageOn(ana)).toEqual([...pageOf(ben, 2), 'Cleo 2, ticket 1, mixed']);
+      },
+      { people: [{}, {}, { countsSleep: false }] },
+    ));
+
   test('without a seat it has no watch, its late line mixes a page, and the paper outlasts a reload', () =>
     inRoom(
       async (room, [ana, ben]) => {

@@ -14,6 +14,7 @@ import type { ClientMessage } from '#protocols/shared/contract/service/client.ts
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
+  leaseTimer,
   lieCheckTimer,
   lieStartTimer,
   type DurableState,
@@ -194,6 +195,14 @@ export class ReplicaHost<M, S, N> {
     this.#run();
   }
 
+  /**
+   * Ends the lease, because other replicas' clocks may have run while this one was frozen. A slow clock is a person's
+   * fault, whose overlong lease must outlast a freeze (CK5).
+   */
+  endLease(): void {
+    if (this.#timers.rate >= 1) this.#timers.expire(leaseTimer, this.#time.now());
+  }
+
   /** Makes the replica's timers run at `rate`, including those that are already set (CK2). */
   setClockRate(rate: ClockRate): void {
     if (rate === this.#timers.rate) return;
@@ -238,6 +247,9 @@ export class ReplicaHost<M, S, N> {
   /** A late alarm shows one suspension only once (K13). A second `wake` would end promises that are still new. */
   #noticeStall(): void {
     const missed = this.#environment.takeMissedTicks?.() ?? 0;
+    // A sleep that is too short for a `wake`, or that began in a freeze, still uses up the lease. No other timer counts it:
+    // if the wall clock was only set, a follower would end its promise too soon (K31).
+    if (missed > 0) this.#timers.shorten(leaseTimer, missed, this.#time.now());
     if (this.#time.noticeStall(this.#alarmAt, this.#options.stallTicks, missed))
       this.#alarmAt = null;
   }

@@ -54,7 +54,7 @@ export class MachineClock {
   /**
    * Detects a suspended machine: records lost time if `alarmAt` (machine time) is over `stallTicks` ago, or if the
    * machine's clock has missed that much, and says so. `missedTicks` may come from a wall clock that was set, so they do
-   * not add to the lost time. A short sleep is safe in both cases: a leader ends its lease, and a follower keeps its promise.
+   * not add to the lost time.
    */
   noticeStall(alarmAt: Ticks | null, stallTicks: Ticks, missedTicks: Ticks): boolean {
     if (this.isStopped) return false;

@@ -27,6 +27,8 @@ export interface ProgramOwner<Output> {
 export interface ProgramDevice {
   /** The true time, without the device's clock drift or offset. */
   readonly now: () => Ticks;
+  /** The time that `now` has missed since the last call: the system slept, or its wall clock was set forward. */
+  readonly takeMissedTicks?: () => Ticks;
   /** Calls `run` once, after `ticks` of the true clock or later. Returns a function that cancels this. */
   readonly after: (ticks: Ticks, run: () => void) => () => void;
   /** Returns a uniform random number in [0, 1). */
@@ -166,7 +168,7 @@ export class ProgramRunner<Input, Output> {
     if (effect && this.#stopsBefore?.(effect)) this.#isStopped = true;
     else if (effect) this.#perform(this.#effects.shift() as ProgramEffect<Output>);
     else {
-      const event = this.#events.shift() ?? this.#takeDueTimer();
+      const event = this.#takeSleep() ?? this.#events.shift() ?? this.#takeDueTimer();
       if (!event) return false;
       const timeOfDay = (this.#owner.timeOfDay ?? this.#device.now)() + this.#condition.offsetMs;
       const moment = { now: this.now, timeOfDay, random: this.#device.random() };
@@ -190,6 +192,12 @@ export class ProgramRunner<Input, Output> {
       case 'output':
         return this.#owner.output(effect.output);
     }
+  }
+
+  #takeSleep(): ProgramEvent<Input> | null {
+    if (this.#events[0]?.type === 'start') return null;
+    const missed = this.#device.takeMissedTicks?.() ?? 0;
+    return missed > 0 ? { type: 'slept', ticks: missed * this.#condition.rate } : null;
   }
 
   #takeDueTimer(): ProgramEvent<Input> | null {

@@ -92,6 +92,15 @@ export class Timers {
     timer.dueAt = now;
   }
 
+  /** Makes a running timer expire `ticks` sooner, but not before `now`. */
+  shorten(name: string, ticks: Ticks, now: Ticks): void {
+    const timer = this.#named(name);
+    if (!timer || timer.dueAt === null || timer.dueAt <= now) return;
+    const cut = Math.min(ticks, timer.dueAt - now);
+    timer.setAt -= cut;
+    timer.dueAt -= cut;
+  }
+
   /** Stops and returns the most overdue timer, or `null` if none is due. Ties are broken by name. */
   takeDue(now: Ticks): { timer: string; setAt: Ticks } | null {
     let due: Timer | null = null;

@@ -38,6 +38,9 @@ export function repeatOnClock(clock: Clock, ms: number, fn: () => void): () => v
   return () => clock.clear(timer);
 }
 
+/** Browsers round both clocks, so their difference jitters: by 1 ms, or by 17 ms if Firefox resists fingerprinting. */
+const clockJitterMs = 20;
+
 /**
  * Notices a sleep of the whole system. Except on Windows, `now()` and all timers stand still during it, and only the wall
  * clock goes on. A wall clock that is set forward looks the same, so the reaction must be harmless without a sleep.
@@ -51,11 +54,12 @@ export class SleepDetector {
     this.#offsetMs = clock.wallClock() - clock.now();
   }
 
-  /** The time that `now()` has missed since the last call, in ms. */
+  /** The time that `now()` has missed since the last call, in whole ms. Short sleeps add up, and jitter does not. */
   takeMissedMs(): number {
-    const before = this.#offsetMs;
-    this.#offsetMs = this.#clock.wallClock() - this.#clock.now();
-    return Math.max(0, this.#offsetMs - before);
+    const missedMs = Math.trunc(this.#clock.wallClock() - this.#clock.now() - this.#offsetMs);
+    const wasSetBack = missedMs < -clockJitterMs;
+    if (missedMs > 0 || wasSetBack) this.#offsetMs += missedMs;
+    return Math.max(0, missedMs);
   }
 }
 

@@ -6,6 +6,7 @@ import {
   type ProgramDevice,
   type ProgramOwner,
 } from '#runtime/host/program-runner.ts';
+import { SleepDetector } from '#runtime/platform/clock.ts';
 import { continuesEpoch } from './epoch/genesis.ts';
 import type { RoomHandle } from './handle.ts';
 
@@ -22,8 +23,10 @@ export function runClientProgram<Input, Output>(
   /** The callbacks of pending commands, by their request id in this epoch's client. */
   const unanswered = new Map<number, (result: Result) => void>();
   let genesis = room.run?.genesis;
+  const sleep = new SleepDetector(clock);
   const device: ProgramDevice = {
     now: () => clock.now(),
+    takeMissedTicks: () => sleep.takeMissedMs(),
     after(ms, run) {
       const timer = clock.setTimeout(run, ms);
       return () => clock.clear(timer);

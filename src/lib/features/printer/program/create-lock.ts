@@ -17,6 +17,7 @@ export class CreateLockProgram implements Program<never, string | null> {
   }
 
   step(event: ProgramEvent<never>): readonly ProgramEffect<string | null>[] {
+    if (event.type === 'slept') return [];
     if (event.type !== 'answer') {
       const value = encodeFreeLock(0);
       const command = { op: 'cas', key: printerLockKey, expected: null, value } as const;

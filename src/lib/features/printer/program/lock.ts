@@ -140,6 +140,7 @@ export class LeaseLock {
       this.#onAnswer(result, now);
     }
     if (event.type === 'epoch') this.#enterEpoch(event, now);
+    if (event.type === 'slept') this.#countSleep(event.ticks);
   }
 
   /** Records a value from the watch. A holder ignores it, since it may be older than the answers to its commands. */
@@ -234,6 +235,14 @@ export class LeaseLock {
   #leaseEndOf({ held, sentAt }: Claim, answeredAt: Ticks): Ticks {
     const { ttl, rules } = this.#config;
     return rules.leaseEnd({ sentAt, answeredAt }, Math.min(held.ttl, ttl().full));
+  }
+
+  /** The waiters' clocks ran on during a sleep, so each claim is that much older than this clock shows (LK4). */
+  #countSleep(ticks: Ticks): void {
+    const own = this.#own;
+    const claim = this.#claim;
+    if (own) this.#own = { ...own, sentAt: own.sentAt - ticks, until: own.until - ticks };
+    if (claim) this.#claim = { ...claim, sentAt: claim.sentAt - ticks };
   }
 
   /** The lock survives into an epoch that keeps the store, but its time to live may be shorter there (LK7). */

@@ -60,6 +60,7 @@ export class SessionSweeperProgram implements Program<KeyObservation, never> {
   step(event: ProgramEvent<KeyObservation>): readonly ProgramEffect<never>[] {
     switch (event.type) {
       case 'start':
+      case 'slept':
         return [];
       case 'input': {
         const { key, text } = event.input;

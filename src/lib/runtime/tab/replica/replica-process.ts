@@ -396,6 +396,8 @@ export class ReplicaProcess {
   }
 
   #setTime({ gate, host }: Running, time: TimeMode): void {
+    // Tabs learn of the end of a freeze at different times, and a sleeping one much later.
+    if (this.#time !== 'running' && time === 'running') host.endLease();
     this.#time = time;
     if (time === 'frozen') {
       this.#receipts.hold('frozen');

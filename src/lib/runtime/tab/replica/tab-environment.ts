@@ -55,7 +55,7 @@ export class TabEnvironment<M, N> implements HostEnvironment<M, N> {
   }
 
   takeMissedTicks(): Ticks {
-    return Math.floor(this.#sleep.takeMissedMs());
+    return this.#sleep.takeMissedMs();
   }
 
   wallClock(): number {

@@ -153,7 +153,6 @@ const mutator: Mutator<BenOrMessage> = {
   },
   forge,
   corruptState: () => null,
-  withoutClient: (message) => message,
 };
 
 /** The generic lies that Ben-Or offers, with forecasts adapted to this protocol. */

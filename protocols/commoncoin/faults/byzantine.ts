@@ -207,7 +207,6 @@ const mutator: Mutator<CoinMessage> = {
       : messageOf(self, { ...message.statement.body, round: limits.integerMax }),
   forge,
   corruptState: () => null,
-  withoutClient: (message) => message,
 };
 
 const genericLies = [

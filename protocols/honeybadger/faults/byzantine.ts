@@ -11,12 +11,7 @@ import {
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { sybilLies } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
-import {
-  forge,
-  isOwnStatement,
-  type Mutator,
-  withoutClient,
-} from '#protocols/shared/byzantine/mutator.ts';
+import { forge, isOwnStatement, type Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import { tamperingLies } from '#protocols/shared/byzantine/tampering.ts';
 import { comparisonText } from '#protocols/shared/byzantine/two-commands.ts';
 import {
@@ -87,7 +82,6 @@ const mutator: Mutator<BadgerMessage> = {
     if (message.type === 'DATA') return { ...message, data: message.data.replaceAll('1', '2') };
     return message.type === 'STATE' ? { ...message, pieces: message.pieces.toReversed() } : null;
   },
-  withoutClient,
 };
 
 /** A VAL, ECHO or READY of the liar's own broadcast, as it would be with another batch; `null` for other messages. */
@@ -358,15 +352,15 @@ const leaderlessForecasts: Readonly<Record<string, LieKind['forecast']>> = {
     liarCount <= f
       ? `${n - liarCount} of ${n} answer. They go on at once, without its batch.`
       : `Only ${n - liarCount} of ${n} answer: nothing is decided any more, and nothing false either.`,
-  [genericLie.censor]: () =>
-    'The client asks all replicas, and the others put its command into their batches.',
 };
 
 export const behaviours: readonly LieKind[] = [
-  ...genericBehaviours<BadgerMessage, BadgerState, BadgerNote>(mutator).map((kind) => ({
-    ...kind,
-    ...(leaderlessForecasts[kind.id] && { forecast: leaderlessForecasts[kind.id] }),
-  })),
+  ...genericBehaviours<BadgerMessage, BadgerState, BadgerNote>(mutator, 'every replica').map(
+    (kind) => ({
+      ...kind,
+      ...(leaderlessForecasts[kind.id] && { forecast: leaderlessForecasts[kind.id] }),
+    }),
+  ),
   sendTwoBatches,
   sendBatchToSome,
   withholdEchoes,

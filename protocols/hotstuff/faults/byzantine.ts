@@ -10,12 +10,7 @@ import {
 } from '#protocols/shared/byzantine/edits.ts';
 import { sybilLies } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
-import {
-  forge,
-  isOwnStatement,
-  type Mutator,
-  withoutClient,
-} from '#protocols/shared/byzantine/mutator.ts';
+import { forge, isOwnStatement, type Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import { createTwinsLie } from '#protocols/shared/byzantine/twin.ts';
 import { conflictingBatch, awaitTwoCommands } from '#protocols/shared/byzantine/two-commands.ts';
 import { fakeDigest, doubleVoteLie } from '#protocols/shared/byzantine/two-votes.ts';
@@ -82,7 +77,6 @@ const messageMutator: Mutator<HotStuffMessage> = {
       blocks: message.blocks.map((block) => ({ ...block, height: block.height + 1 })),
     };
   },
-  withoutClient,
 };
 
 /** Corrupts a chunk of a state: falsifies its count of executed commands, or else appends a space. */
@@ -651,6 +645,7 @@ function isOnOwnChain({ nodes }: HotStuffState, message: HotStuffMessage): boole
 export function hotStuffBehaviours(firstVote: FirstVoteFields): readonly LieKind[] {
   const genericLies = genericBehaviours<HotStuffMessage, HotStuffState, HotStuffNote>(
     messageMutator,
+    'rotating leaders',
   );
   return [
     equivocate,

@@ -5,6 +5,7 @@ import {
   send,
   victimsOf,
 } from '#protocols/shared/byzantine/edits.ts';
+import type { Proposers } from '#protocols/shared/byzantine/clients.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
 import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import { tellBothWrites, twoWordsLie } from '#protocols/shared/byzantine/two-words.ts';
@@ -208,15 +209,10 @@ const messageMutator: Mutator<PaxosMessage> = {
   forge: () => null,
   corruptState: (message) =>
     message.type === 'Snapshot' ? { ...message, data: message.data.replaceAll('1', '2') } : null,
-  withoutClient(message, client) {
-    if (message.type !== 'ForwardRequests') return message;
-    const requests = message.requests.filter((request) => request.client !== client);
-    return requests.length > 0 ? { ...message, requests } : null;
-  },
 };
 
-export const paxosBehaviours: readonly LieKind[] = [
+export const paxosBehaviours = (proposers: Proposers): readonly LieKind[] => [
   ...protocolLies,
   tellTwoWords,
-  ...genericBehaviours<PaxosMessage, PaxosState, PaxosNote>(messageMutator),
+  ...genericBehaviours<PaxosMessage, PaxosState, PaxosNote>(messageMutator, proposers),
 ];

@@ -33,7 +33,7 @@ export function variantHarness(protocol: PaxosProtocol) {
     deepStates: deepStatesOf(name),
     bugs: bugsOf(name),
     scenarios: scenarios.filter(({ script }) => script.protocol === name),
-    behaviours: paxosBehaviours,
+    behaviours: paxosBehaviours(name === 'multipaxos' ? 'steady leader' : 'every replica'),
     featuredLies: [
       paxosLie.hideVotes,
       paxosLie.forgeVote,

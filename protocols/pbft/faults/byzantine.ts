@@ -14,12 +14,7 @@ import {
 } from '#protocols/shared/byzantine/edits.ts';
 import { sybilLies } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
-import {
-  forge,
-  isOwnStatement,
-  type Mutator,
-  withoutClient,
-} from '#protocols/shared/byzantine/mutator.ts';
+import { forge, isOwnStatement, type Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import {
   conflictingBatch,
   awaitTwoCommands,
@@ -78,7 +73,6 @@ const messageMutator: Mutator<PbftMessage> = {
   },
   forge,
   corruptState,
-  withoutClient,
 };
 
 /** Repeats one signature in a certificate, or in the proof of a checkpoint. */

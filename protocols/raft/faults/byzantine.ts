@@ -20,7 +20,7 @@ import { Service } from '#protocols/shared/contract/service/service.ts';
 import type { EvidenceKind } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { lastIndexOf, lastPositionOf } from '#protocols/shared/log/log.ts';
-import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
+import { falsifiedEntries } from '#protocols/shared/log/faults.ts';
 import { logProbe, tellWordsInLog } from '#protocols/shared/log/two-words.ts';
 import type { RaftNote } from '../events.ts';
 import type { AppendEntries, InstallSnapshot, RaftMessage } from '../messages.ts';
@@ -389,7 +389,6 @@ const messageMutator: Mutator<RaftMessage> = {
     // Replaces digits by digits, so the snapshot can still be read.
     return { ...message, data: message.data.replaceAll('1', '2') };
   },
-  withoutClient: withoutRequestsOf,
 };
 
 export const raftBehaviours: readonly RaftBehaviour[] = [

@@ -1,6 +1,6 @@
 /** The menu of lies that work in every protocol. */
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
-import { clientLies } from './clients.ts';
+import { clientLies, type Proposers } from './clients.ts';
 import { genericLie } from './lie-ids.ts';
 import { timingLies } from './timing.ts';
 import { omissionLies } from './omission.ts';
@@ -19,14 +19,17 @@ export const featuredLieIds = [
 ];
 
 /** The lies for any protocol with a log. `mutator` knows how to change that protocol's messages. */
-export function genericBehaviours<M, S, N>(mutator: Mutator<M>): readonly BehaviourKind<M, S, N>[] {
+export function genericBehaviours<M, S, N>(
+  mutator: Mutator<M>,
+  proposers: Proposers = 'steady leader',
+): readonly BehaviourKind<M, S, N>[] {
   const anyMutator = mutator as Mutator<unknown>;
   const all: readonly BehaviourKind<unknown, unknown, unknown>[] = [
     ...omissionLies,
     ...timingLies,
     ...contentLies(anyMutator),
     ...twinLies,
-    ...clientLies(anyMutator),
+    ...clientLies(proposers),
   ];
   return all as readonly BehaviourKind<M, S, N>[];
 }

@@ -1,6 +1,5 @@
 /** How the lies common to all protocols change the messages of one protocol. */
-import type { SignedRequest } from '#protocols/shared/contract/service/client.ts';
-import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 
 export interface Mutator<M> {
@@ -15,8 +14,6 @@ export interface Mutator<M> {
   forge(message: M, signer: ReplicaId): M | null;
   /** The message with a corrupted chunk of state; `null` if it carries none. */
   corruptState(message: M): M | null;
-  /** The message without the requests of `client`; `null` if nothing is left. */
-  withoutClient(message: M, client: ClientId): M | null;
 }
 
 // For protocols whose messages carry a signed `statement`. A liar can sign anything in its own name, and nothing in
@@ -35,15 +32,4 @@ export function forge<M extends object>(message: M, signer: ReplicaId): M | null
   if (!('statement' in message)) return null;
   const statement = { ...(message.statement as Signed), signer, signature: invalidSignature };
   return { ...message, statement };
-}
-
-/** The message without the forwarded requests of `client`: {@link Mutator.withoutClient} for a REQUEST. */
-export function withoutClient<M extends { readonly type: string }>(
-  message: M,
-  client: ClientId,
-): M | null {
-  if (message.type !== 'REQUEST' || !('requests' in message)) return message;
-  const all = message.requests as readonly SignedRequest[];
-  const requests = all.filter((request) => request.client !== client);
-  return requests.length > 0 ? { ...message, requests } : null;
 }

@@ -142,6 +142,10 @@ export type LieTrigger =
   /** The liar sends or gets any message. */
   | 'message'
   | 'command'
+  /** The command of another person reaches the liar. Under a steady leader, only the leader gets those. */
+  | 'command of another'
+  /** A person without a seat sends a command to the liar. */
+  | 'command of a watcher'
   /** Two commands reach the liar together. */
   | 'two commands'
   /** A command comes while the liar leads, or while another replica leads. */

@@ -10,12 +10,7 @@ import {
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { sybilLies } from '#protocols/shared/byzantine/sybil.ts';
 import { genericBehaviours } from '#protocols/shared/byzantine/menu.ts';
-import {
-  forge,
-  isOwnStatement,
-  type Mutator,
-  withoutClient,
-} from '#protocols/shared/byzantine/mutator.ts';
+import { forge, isOwnStatement, type Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import {
   conflictingBatch,
   awaitTwoCommands,
@@ -78,7 +73,6 @@ const mutator: Mutator<TendermintMessage> = {
       : message,
   forge,
   corruptState,
-  withoutClient,
 };
 
 const isProposal = (message: TendermintMessage, { self }: Liar): message is ProposalMessage =>
@@ -391,7 +385,10 @@ export const behaviours: readonly LieKind[] = [
   claimFalseProof,
   voteTwice,
   tellTwoWords,
-  ...genericBehaviours<TendermintMessage, TendermintState, TendermintNote>(mutator),
+  ...genericBehaviours<TendermintMessage, TendermintState, TendermintNote>(
+    mutator,
+    'rotating leaders',
+  ),
   ...tamperingLies<TendermintMessage, TendermintState, TendermintNote>(),
   ...sybilLies<TendermintMessage, TendermintState, TendermintNote>(),
 ];

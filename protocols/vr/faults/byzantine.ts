@@ -10,7 +10,7 @@ import type { Mutator } from '#protocols/shared/byzantine/mutator.ts';
 import { twoWordsLie } from '#protocols/shared/byzantine/two-words.ts';
 import type { BehaviourKind } from '#protocols/shared/checking/behaviour.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
+import { falsifiedEntries } from '#protocols/shared/log/faults.ts';
 import { logProbe, tellWordsInLog } from '#protocols/shared/log/two-words.ts';
 import type { VrNote } from '../events.ts';
 import type { VrMessage } from '../messages.ts';
@@ -169,7 +169,6 @@ const messageMutator: Mutator<VrMessage> = {
     const chunk = { ...message.log.piece, data: message.log.piece.data.replaceAll('1', '2') };
     return { ...message, log: { ...message.log, piece: chunk } };
   },
-  withoutClient: withoutRequestsOf,
 };
 
 export const behaviours: readonly LieKind[] = [

@@ -11,7 +11,7 @@ import { twoWordsLie } from '#protocols/shared/byzantine/two-words.ts';
 import type { BehaviourKind, Lie } from '#protocols/shared/checking/behaviour.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { falsifiedEntries, withoutRequestsOf } from '#protocols/shared/log/faults.ts';
+import { falsifiedEntries } from '#protocols/shared/log/faults.ts';
 import { logProbe, tellWordsInLog } from '#protocols/shared/log/two-words.ts';
 import type { ZabNote } from '../events.ts';
 import type { ZabMessage } from '../messages.ts';
@@ -143,7 +143,6 @@ const messageMutator: Mutator<ZabMessage> = {
     const chunk = { ...message.part.piece, data: message.part.piece.data.replaceAll('1', '2') };
     return { ...message, part: { ...message.part, piece: chunk } };
   },
-  withoutClient: withoutRequestsOf,
 };
 
 export const behaviours = [

@@ -1,6 +1,7 @@
 /** The page of every protocol in the registry, also of the small one that only tests have. */
 import { describe, expect, test } from 'vitest';
 import { families, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
+import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { setupWithLie, setupWithBug } from '#ui/screens/alone/faulty-setups.ts';
 import { loadScenario } from '#ui/screens/alone/scenarios.ts';
 import { loadProtocolArticle } from '#features/reference/protocol-pages/article.ts';
@@ -104,6 +105,15 @@ test('a lie goes to a replica that has the role for it', async () => {
   expect(machine).toBe(1);
   expect(scenario.intro).toMatch(/^Ben has the lie “As a lieutenant/);
   expect(scenario.script.steps[0]).toMatchObject({ machine, behaviour: { what: 'GL2' } });
+});
+
+test('[G11] a censor leads, and the automatic writer gets nothing done', async () => {
+  const { machine, scenario } = present(await setupWithLie('raft', 'G11'));
+  const playback = playbackOf(scenario.script, await protocolNamed('raft').harness());
+  playback.simulation.start();
+  while (playback.next < 30_000) playback.runNext();
+  expect(playback.simulation.leader()).toBe(machine);
+  expect(playback.simulation.clients.history).toMatchObject([{ result: null }]);
 });
 
 test('an unknown lie or mistake opens nothing', async () => {

@@ -85,7 +85,7 @@ function goesOn(
   if (!protocol.terms.staleLeaderText) return true;
   return isLeading(seat)
     ? waitsFor !== 'following'
-    : waitsFor !== 'leading' && waitsFor !== 'taking over';
+    : !['leading', 'taking over', 'command of another'].includes(waitsFor);
 }
 
 /** The seats on the liar's side of any partition, including the liar. */
@@ -137,6 +137,7 @@ export function comesWithWrites(
   { terms }: Pick<AnyOutline, 'terms'>,
   { isLeader }: { readonly isLeader: boolean },
 ): boolean {
+  if (occasion === 'command of another') return isLeader || !terms.staleLeaderText;
   if (occasion !== 'leading' && occasion !== 'following') {
     return occasion === 'message' || occasion === 'command';
   }
@@ -150,6 +151,7 @@ export function liePressText(lie: LieDescription, situation: LiarSituation): str
   if (lie.tellsWords) return '';
   if (protocol.instances || !comesWithWrites(lie.waitsFor, protocol, { isLeader })) return '';
   if (lieWaitText(lie, situation) !== occasionText(lie.waitsFor, situation)) return '';
+  if (lie.waitsFor === 'command of another') return 'Ask somebody else to write a word.';
   const needsTurn = lie.waitsFor === 'leading' && !protocol.terms.staleLeaderText;
   return needsTurn ? 'Write a few words to trigger it.' : 'Write a word to trigger it.';
 }
@@ -172,6 +174,12 @@ function occasionText(occasion: LieTrigger, situation: LiarSituation): string | 
       return 'the next message';
     case 'command':
       return work;
+    case 'command of another':
+      return isLeader || !protocol.terms.staleLeaderText
+        ? 'a command of another person'
+        : turnText(situation);
+    case 'command of a watcher':
+      return 'a command of a person without a seat';
     case 'two commands':
       return 'two commands at once';
     case 'leading':

@@ -4,6 +4,7 @@ import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { familyOf, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
+import type { Simulation } from '#runtime/simulator/simulation.ts';
 import {
   clusterSetup,
   simulatedMemberNames,
@@ -21,13 +22,17 @@ const scriptWithAutoWriter = (
   plan: Partial<ClusterSetupOptions> = {},
 ): Script => withAutoWriter(clusterSetup(protocol, { ...plan, entries: [] }), 'on').scenario.script;
 
-/** Whether a lie changes a message in the first seconds of `script`. */
-function lieTakesEffect(script: Script, harness: AnyHarness): boolean {
+/** Plays the first seconds of `script`. */
+function playTrial(script: Script, harness: AnyHarness): Simulation {
   const playback = playbackOf(script, harness, { checkers: 'off' });
   playback.simulation.start();
   while (playback.next < trialTicks) playback.runNext();
-  return Object.keys(playback.simulation.liars.lies).length > 0;
+  return playback.simulation;
 }
+
+/** Whether a lie changes a message in the first seconds of `script`. */
+const lieTakesEffect = (script: Script, harness: AnyHarness): boolean =>
+  Object.keys(playTrial(script, harness).liars.lies).length > 0;
 
 /**
  * Sets up a cluster in which one replica tells the lie `id`. Many lies need a role, such as leader, so we pick the
@@ -49,9 +54,13 @@ export async function setupWithLie(
     steps: [{ type: 'turn', at: 0, machine, behaviour }, ...honest.steps],
   });
   const n = honest.world.nodes;
-  const liar = simulatedMemberNames
-    .slice(0, n)
-    .findIndex((_, one) => lieTakesEffect(scriptWithLiar(one), harness));
+  // A follower can drop a command too, but then its client only asks another replica.
+  const leader = lie.waitsFor === 'command of another' ? playTrial(honest, harness).leader() : -1;
+  const machines = Array.from({ length: n }, (_, i) => i);
+  const liar =
+    (leader < 0 ? machines : [leader, ...machines]).find((one) =>
+      lieTakesEffect(scriptWithLiar(one), harness),
+    ) ?? -1;
   const machine = liar < 0 ? n - 1 : liar;
   const intro = [
     `${simulatedMemberNames[machine]} has the lie “${lie.title}”.`,

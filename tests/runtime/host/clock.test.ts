@@ -1,6 +1,8 @@
 /** A host whose device has a wrong clock. Its world counts true time; a stall is 300 ticks. */
 import { expect, test } from 'vitest';
 import { clockRates, type ClockRate } from '#protocols/shared/contract/device-clock.ts';
+import { leaseTimer } from '#protocols/shared/contract/replica.ts';
+import { SleepDetector } from '#runtime/platform/clock.ts';
 import { TestHostEnvironment } from './test-environment.ts';
 
 /** Its core sets one timer of 1,000 ticks when it starts. */
@@ -94,4 +96,32 @@ test('[CK5] a freeze stops a fast clock, and a rate set meanwhile counts from it
   run(world, 5_000);
   world.host.unfreeze();
   expect(untilEvent(world)).toBe(1_200);
+});
+
+test('[K13] a sleep in a freeze shortens the lease, and no other timer', () => {
+  const set = (timer: string) => ({ type: 'setTimer', timer, ticksMin: 200, ticksMax: 200 });
+  const world = new TestHostEnvironment(({ type }) =>
+    type === 'start' ? [set('election'), set(leaseTimer)] : [],
+  ).start();
+  const missed = [150];
+  Object.assign(world, { takeMissedTicks: () => missed.pop() ?? 0 });
+  world.host.freeze();
+  world.host.alarm();
+  expect(world.host.runningTimers).toMatchObject([
+    { name: leaseTimer, leftTicks: 50 },
+    { name: 'election', leftTicks: 200 },
+  ]);
+});
+
+test('[K13] short sleeps add up, jitter does not, and a clock that was set back hides no later sleep', () => {
+  let offset = 0;
+  const detector = new SleepDetector({ now: () => 0, wallClock: () => offset });
+  const missedAt = (offsets: number[]) =>
+    offsets.map((ms) => {
+      offset = ms;
+      return detector.takeMissedMs();
+    });
+  expect(missedAt([0.6, 1.2, 1.8, 2.4])).toEqual([0, 1, 0, 1]);
+  expect(missedAt([-14, 2, -14, 2])).toEqual([0, 0, 0, 0]);
+  expect(missedAt([-5_000, -4_900])).toEqual([0, 100]);
 });

@@ -107,14 +107,17 @@ test('a lie goes to a replica that has the role for it', async () => {
   expect(scenario.script.steps[0]).toMatchObject({ machine, behaviour: { what: 'GL2' } });
 });
 
-test('[G11] a censor leads, and the automatic writer gets nothing done', async () => {
-  const { machine, scenario } = present(await setupWithLie('raft', 'G11'));
-  const playback = playbackOf(scenario.script, await protocolNamed('raft').harness());
-  playback.simulation.start();
-  while (playback.next < 30_000) playback.runNext();
-  expect(playback.simulation.leader()).toBe(machine);
-  expect(playback.simulation.clients.history).toMatchObject([{ result: null }]);
-});
+test.each(['raft', 'zab'] as const)(
+  '[G11] a censor of %s leads, and the automatic writer gets nothing done',
+  async (name) => {
+    const { machine, scenario } = present(await setupWithLie(name, 'G11'));
+    const playback = playbackOf(scenario.script, await protocolNamed(name).harness());
+    playback.simulation.start();
+    while (playback.next < 30_000) playback.runNext();
+    expect(playback.simulation.leader()).toBe(machine);
+    expect(playback.simulation.clients.history).toMatchObject([{ result: null }]);
+  },
+);
 
 test('an unknown lie or mistake opens nothing', async () => {
   expect(await setupWithLie('raft', 'PB1')).toBeNull();

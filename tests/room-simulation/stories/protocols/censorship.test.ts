@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import { protocolRows } from '../../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../../setup/present.ts';
 import {
+  cutOff,
+  healLinks,
   press,
   sendCommand,
   startLying,
@@ -43,8 +45,10 @@ test.each(protocolRows(['raft', 'multipaxos', 'vr', 'zab'], ['multipaxos']))(
 test('[G11] a censor spares those who are not chosen, and the orders of a facilitator', () =>
   inRoom(
     async (room, [ana]) => {
-      const liar = await waitForLeader(room, room.people);
-      expect(liar).not.toBe(ana);
+      cutOff(ana, peopleExcept(room.people, ana));
+      const liar = await waitForLeader(room, peopleExcept(room.people, ana));
+      healLinks(ana);
+      await writeKey(room, ana, 'back');
       const other = present(peopleExcept(room.people, liar, ana)[0]);
       await startLying(room, other, { what: 'G11' });
       await expectOnScreens(room, [other], waitsFor, 'your turn to lead');
@@ -55,7 +59,6 @@ test('[G11] a censor spares those who are not chosen, and the orders of a facili
       await startNextEpoch(room);
     },
     { people },
-    2,
   ));
 
 test('[G11] a primary of PBFT is replaced, and then its victim gets the answer', () =>

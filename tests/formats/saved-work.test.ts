@@ -61,6 +61,9 @@ test('the draft of a Raft opens with its earlier texts, and its pass of the leni
   expect(draft.earlier).toMatchObject([{ source: '// first try\n' }]);
   const shown = () => describeStageStatus(1, stagePassStatusOf(draft, 1), { type: 'none' }, 0);
   expect(shown()).toEqual({ tone: 'earlier', text: 'Needs a new check' });
+  // 0.7.0 stored its pass under this id.
+  draft.pass('1.2');
+  expect([shown().text, studentDraft()?.passed]).toEqual(['Needs a new check', []]);
   // 0.6.0 stored the other stages under their numbers, and they are as strict as they were.
   for (const id of ['2', 'given-3', stagePassId(1, 0)]) draft.pass(id);
   expect(shown().tone).toBe('ok');

@@ -69,6 +69,16 @@ export async function mutantsIn(
   return { mutants, wording: strykerMutants.length - mutants.length };
 }
 
+/** The text of the mutant's file with that change. */
+export function withMutant(source: string, { location: { start }, before, after }: Mutant): string {
+  const linesBefore = source.split('\n').slice(0, start.line);
+  const at = linesBefore.reduce((sum, line) => sum + line.length + 1, start.column);
+  const isStatement = /^([{;]|case |default:)/.test(after);
+  return (
+    source.slice(0, at) + (isStatement ? after : `(${after})`) + source.slice(at + before.length)
+  );
+}
+
 /** `count` of the mutants, each with the same chance, in their original order. */
 export function sampleMutants(mutants: readonly Mutant[], count: number, seed: number): Mutant[] {
   const lots = mutants.map((mutant) => ({

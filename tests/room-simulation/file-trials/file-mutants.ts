@@ -1,7 +1,7 @@
 /** Small mechanical changes to the right files, as a stand-in for files that nobody has written yet. Many are still right. */
 import { hash } from 'node:crypto';
 import { correctRaftFiles } from '../../features/own-code/judge/files/index.ts';
-import { mutantsIn, sampleMutants, type Mutant } from '../../mutate/mutants.ts';
+import { mutantsIn, sampleMutants, withMutant, type Mutant } from '../../mutate/mutants.ts';
 
 const shownCharacters = 60;
 
@@ -16,16 +16,6 @@ export interface FileMutant {
 const sources = new Map(correctRaftFiles.map(({ name, source }) => [`${name}.ts`, source]));
 const sourceOf = (file: string): string => sources.get(file) ?? '';
 
-function withChange({ file, location: { start }, before, after }: Mutant): string {
-  const source = sourceOf(file);
-  const linesBefore = source.split('\n').slice(0, start.line);
-  const at = linesBefore.reduce((sum, line) => sum + line.length + 1, start.column);
-  const isStatement = /^([{;]|case |default:)/.test(after);
-  return (
-    source.slice(0, at) + (isStatement ? after : `(${after})`) + source.slice(at + before.length)
-  );
-}
-
 const brief = (code: string): string => code.replace(/\s+/g, ' ').slice(0, shownCharacters);
 
 function fileMutantOf(mutant: Mutant): FileMutant {
@@ -33,7 +23,7 @@ function fileMutantOf(mutant: Mutant): FileMutant {
   return {
     name: `${file.replace(/\.ts$/, '')}-${hash('sha256', key).slice(0, 8)}`,
     change: `line ${location.start.line + 1} has “${brief(after)}” for “${brief(before)}”`,
-    source: withChange(mutant),
+    source: withMutant(sourceOf(file), mutant),
   };
 }
 

@@ -46,11 +46,17 @@ export const judgeRules = {
   'timer-runs-on': rule(2, '§5.2', 'A request that a replica refuses does not delay its election.'),
 
   // Elections
-  'new-term': rule(1, '§5.2', 'Each election has a new term.'),
+  'new-term': rule(1, '§5.2', 'Each election has the next term.'),
   'asks-all': rule(1, '§5.2', 'A candidate asks every other replica for its vote.'),
   'grants-vote': rule(1, '§5.2', 'A replica votes for the first fit candidate of a term.'),
   wins: rule(1, '§5.2', 'A candidate with the votes of a majority leads.'),
   follows: rule(1, '§5.2', 'A replica follows the sender of an Append of its term.'),
+  'answers-leader': rule(
+    1,
+    '§5.2',
+    'A follower answers the heartbeats of its leader with success.',
+  ),
+  'empty-log': rule(1, 'Figure 2', 'An empty log has the last index 0 and the last term 0.'),
   elects: rule(1, '§5.2', 'A majority with a working network agrees on a leader.'),
   'one-vote': rule(2, '§5.2', 'A replica votes for one candidate in a term, also for itself.'),
   'real-majority': rule(1, '§5.2', 'A leader has the votes of a majority in its own term.'),

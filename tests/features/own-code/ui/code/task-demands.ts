@@ -81,6 +81,7 @@ const breaches: Readonly<Record<StageNumber, Readonly<Record<string, readonly Br
         ['from;\n  restartElectionTimer();', 'from;'],
       ],
     ],
+    'They answer each heartbeat': [['never answers', 'answers-leader', ['answer(true, 0);', '']]],
     'Rooms differ in size and speed, so use `others` and `timing`': [
       ['three votes are always enough', 'real-majority', [wins, 'votes >= Math.min(3, majority)']],
       [

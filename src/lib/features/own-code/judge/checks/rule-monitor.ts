@@ -5,6 +5,7 @@ import type { RunTiming } from '../run-timing.ts';
 import type { CheckedFileCall, ReportViolation } from './checked-call.ts';
 import { CommitChecks } from './commits.ts';
 import { ElectionChecks } from './elections.ts';
+import { checkFirstStage } from './first-stage.ts';
 import { LogChecks } from './log.ts';
 import { checkRoleOfSender, checkTermRules } from './terms.ts';
 import { TimerChecks } from './timers.ts';
@@ -90,5 +91,6 @@ export class RuleMonitor {
     checkRoleOfSender(call, report);
     commits.check(call, report);
     timers.check(call, report);
+    if (this.#stage === 1) checkFirstStage(call, report);
   }
 }

@@ -56,6 +56,20 @@ function votesOneByOne(run: ScheduleBuilder): void {
   for (const voter of fromBothEnds(run.othersThan(1))) run.deliver(run.ask(1, voter));
 }
 
+/**
+ * S1 gets too few votes in time, and must count anew in its next election. Its heartbeat then reaches a voter of the earlier
+ * term, and a candidate of its own term whom nobody has heard.
+ */
+function secondElection(run: ScheduleBuilder): void {
+  run.stand(1);
+  run.deliver(run.ask(1, 2));
+  run.stand(1);
+  for (const voter of [3, 4]) run.deliver(run.ask(1, voter));
+  run.exchange(1, 2);
+  for (let i = 0; i < 2; i++) run.stand(5);
+  run.exchange(1, 5);
+}
+
 /** S2 hears nothing after its vote, and S3 nothing after the first heartbeat. Both must stand. */
 function silentLeader(run: ScheduleBuilder): void {
   electUnanimously(run);
@@ -73,7 +87,8 @@ export const faultFreeElectionSchedules: readonly ScheduleTemplate[] = [
   ...templatesForClusterSizes([3], lateHeartbeat),
   ...templatesForClusterSizes([3], leaderAlone),
   ...templatesForClusterSizes([3], buildFirstElection),
-  ...templatesForClusterSizes([4, 5], votesOneByOne),
+  ...templatesForClusterSizes([4], votesOneByOne),
+  ...templatesForClusterSizes([5], secondElection),
   ...templatesForClusterSizes([3], silentLeader),
   ...templatesForClusterSizes([3], standsOften),
   ...templatesForClusterSizes([5], allStand),

@@ -69,6 +69,8 @@ const symptoms: Partial<Record<JudgeRuleId, Symptom>> = {
   'grants-vote': { did: { field: 'granted' } },
   'one-vote': { did: { field: 'granted' } },
   'real-majority': { did: { status: 'role' } },
+  'answers-leader': { did: { field: 'success' } },
+  'empty-log': { made: [{ field: 'lastLogIndex' }, { field: 'matchIndex' }] },
   'keeps-role': { made: [{ callerOf: 'send' }] },
 
   'stores-request': { made: ['log'] },

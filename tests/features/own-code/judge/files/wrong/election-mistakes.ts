@@ -127,4 +127,28 @@ export const electionMistakes: readonly RaftMistake[] = [
       ['Math.random() * spread', 'luck * spread'],
     ],
   },
+  {
+    name: 'votes-kept',
+    mistake: 'The votes of the last election still count in the next.',
+    base: 'optimistic',
+    isAboutVotes: true,
+    replace: [['supporters.clear();', '']],
+  },
+  {
+    name: 'candidate-ignores-leader',
+    mistake: 'A candidate does not give way to the leader of its term.',
+    base: 'textbook',
+    replace: [
+      [
+        "role = 'follower';\n  leaderId = from;",
+        "if (role === 'candidate') return;\n  leaderId = from;",
+      ],
+    ],
+  },
+  {
+    name: 'heartbeat-unanswered',
+    mistake: 'A follower answers only an Append that has entries.',
+    base: 'textbook',
+    replace: [['reply(true, lastNew);', 'if (m.entries.length > 0) reply(true, lastNew);']],
+  },
 ];

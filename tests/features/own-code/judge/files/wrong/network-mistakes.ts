@@ -40,13 +40,6 @@ export const networkMistakes: readonly RaftMistake[] = [
     replace: [['m.term === state.currentTerm && m.granted', 'm.granted']],
   },
   {
-    name: 'votes-kept',
-    mistake: 'The votes of the last election still count in the next.',
-    base: 'optimistic',
-    isAboutVotes: true,
-    replace: [['supporters.clear();', '']],
-  },
-  {
     name: 'refusal-counted',
     mistake: 'A refusal counts as a vote.',
     base: 'one-entry',
@@ -122,17 +115,6 @@ export const networkMistakes: readonly RaftMistake[] = [
     isAboutVotes: true,
     replace: [
       ["d.vote = null;\n    role = 'follower';", "d.vote = null;\n    if (led) role = 'follower';"],
-    ],
-  },
-  {
-    name: 'candidate-ignores-leader',
-    mistake: 'A candidate does not give way to the leader of its term.',
-    base: 'textbook',
-    replace: [
-      [
-        "role = 'follower';\n  leaderId = from;",
-        "if (role === 'candidate') return;\n  leaderId = from;",
-      ],
     ],
   },
   {

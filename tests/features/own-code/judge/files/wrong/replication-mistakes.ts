@@ -106,12 +106,6 @@ export const replicationMistakes: readonly RaftMistake[] = [
     replace: [['reply(true, lastNew);', 'reply(true, m.entries.length);']],
   },
   {
-    name: 'heartbeat-unanswered',
-    mistake: 'A follower answers only an Append that has entries.',
-    base: 'textbook',
-    replace: [['reply(true, lastNew);', 'if (m.entries.length > 0) reply(true, lastNew);']],
-  },
-  {
     name: 'log-not-on-disk',
     mistake: 'The log never reaches the disk.',
     base: 'ticking',

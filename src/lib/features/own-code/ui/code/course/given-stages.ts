@@ -58,7 +58,9 @@ export const givenStagesOf = (source: string): number =>
  * The id of each stage among a draft's passes. A stage gets a new id when the judge begins to fail files that it passed,
  * so that an earlier pass no longer counts. The first id of a stage is its number.
  */
-const stageIds = ['1.2', '2', '3', '4', '5'];
+const stageIds = ['1.3', '2', '3', '4', '5'];
+/** The earlier ids of stage 1. */
+const lenientIds = ['1', '1.2'];
 
 /**
  * The key under which a draft records that it passed `stage`. A stage that a skeleton or the sample has solved (a
@@ -77,7 +79,8 @@ export type StagePassStatus = PassStatus | 'outdated';
 
 export function stagePassStatusOf(draft: CodeDraft, stage: number): StagePassStatus {
   const status = draft.passStatus(stagePassId(stage, 0));
-  return status === 'open' && draft.passStatus(String(stage)) !== 'open' ? 'outdated' : status;
+  const hasLenientPass = stage === 1 && lenientIds.some((id) => draft.passStatus(id) !== 'open');
+  return status === 'open' && hasLenientPass ? 'outdated' : status;
 }
 
 /** Formats a range of stages: `3`, `3 and 4` or `3 to 5`. */

@@ -38,6 +38,10 @@ export const ruleHints: Readonly<Record<JudgeRuleId, string>> = {
   wins: 'Count your own vote too. A majority is more than half of `others.length + 1`, so 2 of 3 are enough: compare with `>= majority`. The winner’s `status` must say `leader`.',
   follows:
     'Only an `Append` of your own term tells you who leads. Become a follower, also as a candidate, and let `status` return the sender as `leader`.',
+  'answers-leader':
+    "Only answers tell a leader that its followers are there. Answer each `Append` with `send(from, { type: 'Appended', term: saved.term, success: true, matchIndex: 0 })`.",
+  'empty-log':
+    'There are no entries yet. Send 0 as `lastLogIndex` and `lastLogTerm` of a `RequestVote`, and as `matchIndex` of an `Appended`.',
   elects:
     'Look at the terms and the timers in the last step. Does every replica have an election timer? Does a new term clear the vote? Can a bare majority win?',
   'one-vote':

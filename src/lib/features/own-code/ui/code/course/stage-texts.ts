@@ -15,7 +15,7 @@ export const raftPaperUrl = 'https://raft.github.io/raft.pdf';
 export const stageTexts: Readonly<Record<StageNumber, StageText>> = {
   1: {
     title: 'Elect a leader',
-    task: 'A replica that hears from no leader starts a new term and asks for votes. With a majority it leads, and its heartbeats keep the others from starting elections. No message is lost yet. Rooms differ in size and speed, so use `others` and `timing`.',
+    task: 'A replica that hears from no leader starts a new term and asks for votes. With a majority it leads, and its heartbeats keep the others from starting elections. They answer each heartbeat. No message is lost yet. Rooms differ in size and speed, so use `others` and `timing`.',
     section: '§5.2',
     hints: [
       'Your file only reacts: to a timer in `onTimer`, and to a message in `onMessage`. Press Check at any time. The run shows the first thing that is missing.',

@@ -36,8 +36,11 @@ interface Expected {
   };
 }
 
+const readRun = async (path: string) =>
+  readRunFile(await openBlob(new Blob([new Uint8Array(readFixture(path))])));
+
 async function open(path: string) {
-  const file = await readRunFile(await openBlob(new Blob([new Uint8Array(readFixture(path))])));
+  const file = await readRun(path);
   const replayed = await replaySavedRun(file, () => undefined);
   if (!replayed.ok) throw new Error(replayed.error);
   const run = await playSavedRun(file, replayed, () => undefined);
@@ -80,9 +83,8 @@ function storyOf({ moments, events }: RunPlayback) {
   };
 }
 
-const oldRuns = fixturePaths.filter(
-  (path) => /\.run\.gz$|workshop\.html$/.test(path) && expectedOf<Expected>(path).format < 5,
-);
+const runs = fixturePaths.filter((path) => /\.run\.gz$|workshop\.html$/.test(path));
+const oldRuns = runs.filter((path) => expectedOf<Expected>(path).format < 5);
 
 test.each(oldRuns)(
   '%s shows all that it holds under later versions, and with cores that differ from their first step on',
@@ -133,15 +135,16 @@ test('a liar of 0.6.0 is reproduced, although it set no timer to check that its 
   expect(liars.map(({ isReproduced }) => isReproduced)).toEqual([true]);
 });
 
-test.each(fixturePaths.filter((path) => /^record-.*\.run\.gz$/.test(path)))(
+test.each(runs.filter((path) => !oldRuns.includes(path)))(
   '%s shows the same pictures without a core, also under a later version',
   async (path) => {
     const { atTheEnd, hadPartition } = expectedOf(path);
-    const play = () => playSavedRun(new Uint8Array(readFixture(path)), null, () => undefined);
+    const file = await readRun(path);
+    const play = () => playSavedRun(file, null, () => undefined);
     const today = await play();
     expect(endOf(today)).toEqual(atTheEnd);
     expect(today.moments.some(({ picture }) => picture.header.partition)).toBe(hadPartition);
-    expect(today.events.map(({ text }) => text).join()).not.toContain('cannot');
+    expect(today.events.map(({ text }) => text).join()).not.toMatch(/cannot (?!take a command)/);
 
     shiftProtocolVersion(atTheEnd.protocol, 1);
     await changeCore(atTheEnd.protocol);

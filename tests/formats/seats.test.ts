@@ -2,13 +2,23 @@
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { detailOf } from '#protocols/pbft/summary.ts';
+import { csvByPerson } from '#features/workshop/ui/results/csv.ts';
+import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import { Person } from '../room-simulation/person.ts';
 import { SimulatedRoom } from '../room-simulation/simulated-room.ts';
 import { startNextEpoch, storeValue } from '../room-simulation/stories/helpers/actions.ts';
-import { evidenceOn } from '../room-simulation/stories/helpers/evidence.ts';
-import { slideOn, turnoutTextOn } from '../room-simulation/stories/helpers/lessons.ts';
+import { evidenceOn, verifyTranscript } from '../room-simulation/stories/helpers/evidence.ts';
+import {
+  pressNext,
+  resultPictureTextOn,
+  roomLessonsOf,
+  slideOn,
+  turnoutTextOn,
+} from '../room-simulation/stories/helpers/lessons.ts';
+import { gunzipText, saveRun } from '../room-simulation/stories/helpers/saved-run.ts';
 import {
   expectStored,
+  replicaNamesOn,
   replicaSummaryOf,
   sessionOf,
 } from '../room-simulation/stories/helpers/screen.ts';
@@ -40,7 +50,7 @@ function seatFactsOf(person: Person) {
   return { id, isFacilitator, term, votedFor, log: entries };
 }
 
-/** Fills a new browser, and reloads its tab. Resolves when its own replica first shows, which is before any timeout. */
+/** Fills a new browser, and reloads its tab. Resolves when its own replica first shows, which is before any timeout, or a wall's slide. */
 async function reopen(room: SimulatedRoom, stored: StoredBrowser): Promise<Person> {
   const { world } = room;
   const browser = world.addBrowser(stored.name, world.venue.guest);
@@ -60,9 +70,10 @@ async function reopen(room: SimulatedRoom, stored: StoredBrowser): Promise<Perso
   person.tab = new SimulatedTab(world, browser, stored.address, notes);
   person.link = stored.address;
   room.people.push(person);
-  await waitFor(room, screenWaitMsMax, () =>
-    person.view?.seats.some(({ mine, summary }) => mine && summary),
-  );
+  await waitFor(room, screenWaitMsMax, () => {
+    const own = person.view?.seats.find(({ mine }) => mine);
+    return own ? own.summary : slideOn(person)?.scene;
+  });
   return person;
 }
 
@@ -133,5 +144,57 @@ describe.each([
       await reopen(room, present(readJsonFixture<StoredBrowser[]>(path)[2]));
       await expectStored(room, room.people, store);
       await storeValue(room, ben, 'after', 'upgrade');
+    }));
+});
+
+describe('the rooms of 0.7.0', () => {
+  async function reopenAll(room: SimulatedRoom, path: string): Promise<Person[]> {
+    for (const stored of readJsonFixture<StoredBrowser[]>(path)) await reopen(room, stored);
+    return room.people;
+  }
+
+  test('a moderated room keeps its orders and its record, and its stopped clocks run again', () =>
+    anHourLater(async (room) => {
+      const path = '0.7.0/pbft-seats.json';
+      const { store, convictions, names, clockStops, clockStarts } = expectedOf(path);
+      const [ana, ben] = await reopenAll(room, path);
+      await expectStored(room, room.people, store);
+      await expectOnScreens(room, room.people, replicaNamesOn, names);
+      await expectOnScreens(room, room.people, evidenceOn, convictions);
+      expect(sessionOf(ben).roomConfig).toMatchObject({ clockStops, clockStarts });
+      await storeValue(room, ben, 'after', 'upgrade');
+
+      const { file } = await saveRun(room, ana);
+      const { moments, events } = await playSavedRun(file, null, () => undefined);
+      expect(moments.some(({ picture }) => picture.header.partition)).toBe(true);
+      expect(events.map(({ text }) => text)).toContain('Ben has stopped the clocks');
+      expect(gunzipText(file)).not.toMatch(/555-0171|"Dan"/);
+    }));
+
+  test('HotStuff goes on with the linear view change, and its liar stays convicted', () =>
+    anHourLater(async (room) => {
+      const path = '0.7.0/hotstuff-seats.json';
+      const { store, convictions, names } = expectedOf(path);
+      const [ana, ben] = await reopenAll(room, path);
+      await expectStored(room, room.people, store);
+      await expectOnScreens(room, room.people, replicaNamesOn, names);
+      expect(ben.view.header.switches).toContain('linear-view-change');
+      await storeValue(room, ben, 'after', 'upgrade');
+      expect((await verifyTranscript(room, ana)).convictions).toEqual(convictions);
+    }));
+
+  test('a workshop goes on at its review, with its own results and those of its rehearsal', () =>
+    anHourLater(async (room) => {
+      const path = '0.7.0/workshop-seats.json';
+      const { tables, step, picture } = expectedOf(path);
+      const [wall] = await reopenAll(room, path);
+      await expectOnScreens(room, room.people, resultPictureTextOn, picture);
+      const { controller } = roomLessonsOf(wall);
+      const rows = [controller.earlierWorkshops.resultsOf(0), controller].map(
+        ({ records, ballots }) => csvByPerson(records, ballots, () => 'Ben').split('\r\n')[1],
+      );
+      expect(rows).toEqual(tables);
+      await pressNext(room, wall, 'Next step');
+      await expectOnScreens(room, room.people, (one) => slideOn(one)?.step, step + 1);
     }));
 });

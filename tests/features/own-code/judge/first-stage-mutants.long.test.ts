@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { judgeFiles } from '#features/own-code/judge/judge.ts';
 import { sandbox } from '../../../runtime/sandbox/sandbox-fixtures.ts';
-import { nonEmpty } from '../../../setup/present.ts';
-import { bySuiteSize } from '../../../setup/suite-size.ts';
+import { nonEmpty, present } from '../../../setup/present.ts';
+import { isFullSize } from '../../../setup/suite-size.ts';
 import { solutionOf } from '../ui/code/task-demands.ts';
 import { solutionMutantsOf } from './solution-mutants.ts';
 
@@ -81,11 +81,14 @@ test('each listed mutant exists', () => {
   );
 });
 
-test.each(bySuiteSize({ quick: mutants.filter(({ name }) => name in sentences), full: mutants }))(
-  '$name',
-  ({ name, source }) => {
+test.each(Object.entries(sentences))('%s is explained', (name, sentence) => {
+  const { source } = present(mutants.find((mutant) => mutant.name === name));
+  expect(failureOf(source)?.sentence).toContain(sentence);
+});
+
+if (isFullSize) {
+  test.each(mutants)('$name', ({ name, source }) => {
     const failure = failureOf(source);
     expect(failure === null, failure?.sentence).toBe(survivors.includes(name));
-    if (name in sentences) expect(failure?.sentence).toContain(sentences[name]);
-  },
-);
+  });
+}

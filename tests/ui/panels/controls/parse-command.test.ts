@@ -25,14 +25,22 @@ describe('the command line', () => {
     expect(parseCommand(shown, every)).toEqual({ ok: true, command: command(typed) });
   });
 
-  it('does not take a mistyped command for a key', () => {
-    expect(command('apend lunch = soup')).toMatch(/^Start with put/);
+  it.each([
+    'Döner',
+    'ice cream',
+    'crème brûlée 🍮',
+    '"pea soup"',
+    'Ana’s fish & chips',
+    '=)',
+    'pizza + beer = love',
+    'pot roast',
+  ])('writes %j to lunch', (value) => {
+    expect(command(` ${value} `)).toEqual({ op: 'put', key: 'lunch', value });
   });
 
-  it('writes one word to lunch, but neither a mistyped command nor a part of one', () => {
-    expect(command(' Döner ')).toEqual({ op: 'put', key: 'lunch', value: 'Döner' });
-    for (const line of ['gte lunch', '=soup', 'pea soup'])
-      expect(command(line)).toMatch(/^Start with put.* lunch = several words\.$/);
+  it('writes neither a misspelt command to lunch, nor a part of one', () => {
+    expect(command('apend lunch = soup')).toMatch(/^Did you mean “append”\?/);
+    expect(command('gte lunch')).toMatch(/^Did you mean “get”\?/);
     expect(command('get')).toBe('Enter a key.');
     expect(command('put')).toBe('Write it as: put key = value');
     expect(command('x'.repeat(2_000))).toMatch(/^Too long/);
@@ -80,8 +88,7 @@ describe('the command line', () => {
   });
 
   it('explains how to write a command that it cannot parse', () => {
-    expect(command('')).toMatch(/^Start with put, get, cas.* or \w+\. Or type one word/);
-    expect(command('stop now')).toMatch(/^Start with put, get, cas.* or \w+\. Or type one word/);
+    expect(command('')).toMatch(/^Type a word, or start with put, get, cas.* or \w+\.$/);
     expect(command('put colour')).toBe('Write it as: put key = value');
     expect(command('cas colour = teal')).toBe('Write it as: cas key = old -> new');
     expect(command('put = teal')).toBe('Enter a key.');

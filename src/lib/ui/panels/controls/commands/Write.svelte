@@ -139,7 +139,7 @@
       spellcheck="false"
       enterkeyhint="send"
       readonly={past !== null}
-      aria-label="Command, for example {commandUsageOf('put')}, or one word for lunch"
+      aria-label="Command, for example {commandUsageOf('put')}, or words for lunch"
       aria-keyshortcuts="c"
       aria-invalid={problem !== ''}
       onfocus={() => (isOpen = true)}

@@ -46,7 +46,7 @@ export function commandHelpFor(line: string): string | undefined {
 /**
  * Parses a typed command, such as `cas colour = teal -> plum`, using the syntax in the command table. A `get` may end
  * with its read mode: `get colour by index`. The forms that the log shows work too, such as `lunch = soup`.
- * One word alone is written to `lunch`. Several are not, because they may be a mistyped command.
+ * Any other text is written to `lunch`, unless it begins with a misspelt command.
  * @param readModes the read modes that the room's protocol supports
  * @param bytesMax see {@link validateCommand}
  */
@@ -58,17 +58,28 @@ export function parseCommand(
   const [, name = '', rest = ''] = /^\s*(\S+)(?:\s+(.*\S))?\s*$/s.exec(line) ?? [];
   const op = storeOps.find((known) => known.toLowerCase() === name.toLowerCase());
   if (!op && /^\s*[^\s=]+\s*=/.test(line)) return parseCommand(`put ${line}`, readModes, bytesMax);
-  if (!op && /^[^=]+$/.test(name) && rest === '') return validateCommand(putLunch(name), bytesMax);
-  if (!op)
-    return fail(
-      `Start with ${alternatives.format(storeOps)}. Or type one word, or lunch = several words.`,
-    );
+  if (name === '') return fail(`Type a word, or start with ${alternatives.format(storeOps)}.`);
+  if (!op) {
+    const meant = rest !== '' && storeOps.find((known) => isMisspellingOf(known, name));
+    return meant
+      ? fail(`Did you mean “${meant}”? If not, type lunch = before your words.`)
+      : validateCommand(putLunch(line.trim()), bytesMax);
+  }
   if (op === 'get') return parseGet(rest, readModes);
   const { syntax, long } = commandSpecOf(op);
   const texts = fieldTexts(syntax, rest) ?? fieldTexts(long, rest);
   return texts
     ? validateCommand(commandFromFields(op, texts), bytesMax)
     : fail(`Write it as: ${commandUsageOf(op)}`);
+}
+
+/** Whether `word` is `op` with two neighbours swapped or, if `op` is long, without one letter. */
+function isMisspellingOf(op: string, word: string): boolean {
+  const misspellings = Array.from(op).flatMap((letter, i) => [
+    op.slice(0, i) + op.charAt(i + 1) + letter + op.slice(i + 2),
+    ...(op.length > 4 ? [op.slice(0, i) + op.slice(i + 1)] : []),
+  ]);
+  return misspellings.includes(word.toLowerCase());
 }
 
 /** Reads `colour` or `colour by lease`. Without a mode, the read goes through the log. */

@@ -154,7 +154,7 @@ test('every format has a sample', () => {
 
 test('data without a version is damaged, and not older', () => {
   expect(verifyHead(undefined)).toMatch(/^not a genesis/);
-  expect(readPast(undefined)).toMatch(/Invalid key/);
+  expect(readPast(undefined)).toMatch(/is missing/);
 });
 
 test.each([undefined, null, '1', {}, NaN])('%j is no version', (found) => {

@@ -92,7 +92,7 @@ test('an agenda is made in the page, and becomes a file, a handout, a link and h
       .getByLabel('The file of an agenda')
       .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
   await open(file.subarray(0, 100));
-  await expect(page.getByRole('alert')).toContainText('or it is damaged');
+  await expect(page.getByRole('alert')).toContainText('it ends too early at line');
   await open(Buffer.from('{"title":"Café"}', 'latin1'));
   await expect(page.getByRole('alert')).toContainText('Save it as UTF-8');
   await open(asPowerShellSaves(file.toString()).swap16());

@@ -1,4 +1,5 @@
 /** Parses untrusted JSON. `JSON.parse` cannot be interrupted, so a cheap scan first checks size and depth. */
+import { describeJsonMistake, endOfString } from './json-syntax.ts';
 import { inputBudgets, formatThousands, formatBytes, OverBudgetError } from './limits.ts';
 
 const { charactersMax, valuesMax, depthMax } = inputBudgets.json;
@@ -7,7 +8,6 @@ const { charactersMax, valuesMax, depthMax } = inputBudgets.json;
 const prototypeKey = /"(__proto__|constructor|prototype)"\s*:/;
 
 const quote = 0x22;
-const backslash = 0x5c;
 const comma = 0x2c;
 const openList = 0x5b;
 const closeList = 0x5d;
@@ -27,7 +27,7 @@ export function parseBoundedJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new SyntaxError('not JSON');
+    throw new SyntaxError(`not JSON: ${describeJsonMistake(text)}`);
   }
 }
 
@@ -51,14 +51,4 @@ function scan(text: string): void {
       throw new OverBudgetError(`the JSON has more than ${formatThousands(valuesMax)} values`);
     }
   }
-}
-
-/** The position of the quote that ends the string which begins at `start`. */
-function endOfString(text: string, start: number): number {
-  for (let at = text.indexOf('"', start + 1); at >= 0; at = text.indexOf('"', at + 1)) {
-    let escapes = 0;
-    while (text.charCodeAt(at - escapes - 1) === backslash) escapes++;
-    if (escapes % 2 === 0) return at;
-  }
-  return text.length;
 }

@@ -233,12 +233,39 @@ describe('links and files', () => {
   });
 
   test.each([
-    [agendaWith(question, { ...question, answers: ['one'] }), 'Item 2 in the file is damaged'],
-    [agendaWith({ ...question, text: 'x'.repeat(501) }), 'Item 1 in the file is longer'],
-    [agendaWith(...Array.from({ length: 41 }, () => question)), 'The agenda in the file is longer'],
+    [
+      agendaWith(question, { ...question, answers: ['one'] }),
+      'Item 2 in the file: “answers” has fewer than 2 entries.',
+    ],
+    [agendaWith({ ...question, text: 'x'.repeat(501) }), '“text” has more than 500 characters'],
+    [agendaWith(...Array.from({ length: 41 }, () => question)), '“items” has more than 40 entries'],
+    [agendaWith({ ...question, hint: '' }), 'Item 1 in the file: “hint” is an unknown key.'],
+    [agendaWith({ ...question, '\u001b[2J': '' }), '“?” is an unknown key'],
+    [agendaWith({ ...question, why: undefined }), '“why” is missing'],
+    [agendaWith({ ...question, answers: ['a', 2] }), '“answers[1]” must be a text'],
+    [agendaWith({ type: 'quiz' }), '“type” must be "lesson" or "scenario" or'],
+    [{ ...agenda, author: 'Ana' }, 'The agenda in the file: “author” is an unknown key.'],
     [[], 'no agenda of Synod'],
   ])('a bad file gets a sentence (%#)', async (data, sentence) => {
     await expect(readAgendaFile(new Blob([JSON.stringify(data)]))).rejects.toThrow(sentence);
+  });
+
+  test.each([
+    ['{\n "items": [1,\n ]\n}', 'a comma too many at line 2, column 13'],
+    ['{"title": "a",}', 'a comma too many at column 14'],
+    ['{"title": "a"\n "items": []}', 'a comma or } is missing at line 2, column 2'],
+    ['{\n// Week 3\n}', 'a comment at line 2, column 1'],
+    ['{"title": “a”}', 'another quotation mark than " at column 11'],
+    ['{title: "a"}', 'a key in double quotes is missing at column 2'],
+    ['{"title": "a\nb"}', 'a line break or a tab inside a text at line 1, column 13'],
+    ['{"title": "C:\\a"}', 'a backslash that must be doubled at column 14'],
+    ['{"right": None}', 'a value in the form of JSON is missing at column 11'],
+    ['{"title": "a', 'it ends too early at column 13'],
+    ['{} {}', 'more text after its end at column 4'],
+  ])('the file %j gets its cause and place', async (text, mistake) => {
+    await expect(readAgendaFile(new Blob([text]))).rejects.toThrow(
+      `The file cannot be read: not JSON: ${mistake}.`,
+    );
   });
 
   test('an unfinished question keeps an agenda from starting', () => {

@@ -13,6 +13,7 @@ import { switchesProblem, votersMinOf } from '#protocols/shared/contract/switche
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets, formatThousands, formatBytes } from '#runtime/budget/limits.ts';
+import { describeSchemaIssue } from '#runtime/budget/schema-issue.ts';
 import { formatVersionProblem } from '#runtime/version/formats.ts';
 
 const budget = inputBudgets.script;
@@ -73,9 +74,7 @@ export function parseScript(text: string): ScriptParseResult {
     return { ok: false, isScript: true, error: `it continues a saved run. ${mismatch}` };
   const checked = v.safeParse(storedScriptSchema, value, { abortEarly: true });
   if (!checked.success) {
-    const [issue] = checked.issues;
-    const place = short(v.getDotPath(issue) ?? 'the whole');
-    return { ok: false, isScript: false, error: `${place}: ${short(issue.message, 400)}` };
+    return { ok: false, isScript: false, error: `${describeSchemaIssue(checked.issues[0])}.` };
   }
   const { endDigest, view, ...script } = checked.output;
   const error = scriptProblem(script);

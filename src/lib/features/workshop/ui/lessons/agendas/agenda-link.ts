@@ -1,10 +1,11 @@
-/** Encodes and parses agendas as links and files. Each error is one sentence for the user, without untrusted text. */
+/** Encodes and parses agendas as links and files. Each error is one sentence for the user, which quotes at most a key. */
 import * as v from 'valibot';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { openBlob, readText } from '#runtime/budget/input-file.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { encodeLinkPayload, decodeLinkPayload } from '#runtime/budget/link-payload.ts';
+import { describeSchemaIssue } from '#runtime/budget/schema-issue.ts';
 import {
   agendaSchema,
   agendaVersionProblem,
@@ -46,20 +47,21 @@ export async function readAgendaFile(file: Blob): Promise<Agenda> {
 }
 
 function parseAgenda(text: string, from: 'link' | 'file'): Agenda {
-  const damaged = `The ${from} is no agenda of Synod, or it is damaged.`;
   let data: unknown;
   try {
     data = parseBoundedJson(text);
-  } catch {
-    throw new Error(damaged);
+  } catch (error) {
+    throw new Error(`The ${from} cannot be read: ${(error as Error).message}.`, { cause: error });
   }
   const parsed = v.safeParse(agendaSchema, data, { abortEarly: true });
   if (parsed.success) return parsed.output;
   const problem = agendaVersionProblem(data);
   if (problem) throw new Error(problem);
-  const [{ path, type }] = parsed.issues;
-  const index = path?.[1]?.key;
-  const what = typeof index === 'number' ? `Item ${index + 1}` : 'The agenda';
-  if (type === 'max_length') throw new Error(`${what} in the ${from} is longer than Synod allows.`);
-  throw new Error(typeof index === 'number' ? `${what} in the ${from} is damaged.` : damaged);
+  const [issue] = parsed.issues;
+  const index = issue.path?.[1]?.key;
+  if (typeof index === 'number')
+    throw new Error(`Item ${index + 1} in the ${from}: ${describeSchemaIssue(issue, 2)}.`);
+  const subject =
+    'items' in Object(data) ? `The agenda in the ${from}` : `The ${from} is no agenda of Synod`;
+  throw new Error(`${subject}: ${describeSchemaIssue(issue)}.`);
 }

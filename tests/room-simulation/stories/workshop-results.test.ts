@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { Agenda } from '#features/workshop/lessons/agenda/agenda.ts';
 import { experimentItemOf } from '#features/workshop/lessons/agenda/experiments.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
+import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import { lessonLimits } from '#features/workshop/lessons/messages.ts';
 import { csvByPerson } from '#features/workshop/ui/results/csv.ts';
 import { present } from '../../setup/present.ts';
@@ -14,6 +15,7 @@ import {
   giveLecturerCommand,
   pairRemote,
   pressNext,
+  pressStepCommand,
   questionOn,
   roomLessonsOf,
   skipVote,
@@ -150,19 +152,59 @@ test('a new workshop has none of the rehearsal’s experiments, and its people c
     expect(records.at(-1)?.findings).toHaveLength(1);
   }, onePhone));
 
-test('a question that drops out of a full workshop stays in a copy of the results', () =>
-  inLobby(async (room, [wall, ben]) => {
-    const agenda: Agenda = { ...quiz, items: [question, { type: 'sentence', text: 'More' }] };
+test('a workshop counts all its items: after a reload, for a latecomer, and after a removal', () =>
+  inLobby(async (room, [wall, ben, cleo]) => {
+    const agenda: Agenda = { ...quiz, items: [question, question] };
+    const items = lessonLimits.recordsPerPage + 3;
+    const countsOn = (one: Person) => {
+      const { findings = [], verdicts = [] } = one.screen?.lessons?.summary ?? {};
+      return [findings[0]?.count, findings[0]?.total, verdicts.length];
+    };
     await becomeWall(room);
-    await startLesson(room, wall, { agenda, index: 0 });
-    await castVote(room, ben, 'Three');
-    for (let i = 0; i <= lessonLimits.pastMax; i++) {
-      await room.pass(10);
-      await startLesson(room, wall, { agenda, index: 1 });
+    await startLesson(room, wall, { agenda, index: 0 }, { isScored: true, isByName: true });
+    await castVote(room, cleo, 'Two');
+    for (let i = 1; i <= items; i++) {
+      await castVote(room, ben, 'Three');
+      await pressStepCommand(room, wall, 'closeVote');
+      await pressNext(room, wall, 'Go on');
+      await waitFor(room, screenWaitMsMax, () => slideOn(ben)?.record);
+      if (i < items) await startLesson(room, wall, { agenda, index: 1 });
     }
-    const { earlierWorkshops } = controllerOf(wall);
-    expect(earlierWorkshops.replacedAt).toHaveLength(1);
-    expect(earlierWorkshops.resultsOf(0).records[0]?.polls[0]?.answers[1]?.count).toBe(1);
+    await giveLecturerCommand(room, wall, { type: 'finish' });
+    await reload(room, wall);
+    const late = room.invite();
+    await expectOnScreens(room, [wall, ben, late], countsOn, [items, items + 1, items]);
+    expect(roomLessonsOf(late).pastWithScenes).toHaveLength(items);
+    const bestScoreOn = (one: Person) => roomLessonsOf(one).summary.topScores?.[0]?.sum;
+    await expectOnScreens(room, [wall, ben], bestScoreOn, items);
+    const { records, ballots, earlierWorkshops } = controllerOf(wall);
+    const table = csvByPerson(records, ballots, (id) => ballots.names.get(id) ?? '');
+    expect(table).toContain(`"Ben",${items},`);
+    expect(earlierWorkshops.replacedAt).toEqual([]);
+
+    void room.facilitatorActions.remove(sessionOf(cleo).id);
+    await expectOnScreens(room, [wall, ben, late], countsOn, [items, items, items]);
+  }));
+
+test('a full workshop is put aside whole, and the lecturer is told', () =>
+  inLobby(async (room, [wall, ben]) => {
+    await becomeWall(room);
+    await startLesson(room, wall, { agenda: quiz, index: 0 });
+    await castVote(room, ben, 'Three');
+    const controller = controllerOf(wall);
+    const record = { title: 'More', verdict: '', results: [], polls: [] };
+    const past = Array.from({ length: lessonLimits.pastMax - 2 }, (_, i) => ({
+      ...record,
+      lesson: `sentence/${i}`,
+    }));
+    controller.workshop = { ...controller.workshop, past };
+    await startLesson(room, wall, { agenda: quiz, index: 1 });
+    await expectWithin(room, screenWaitMsMax, () => controller.workshop.past.length, 0);
+    const { records } = controller.earlierWorkshops.resultsOf(0);
+    expect(records).toHaveLength(lessonLimits.pastMax - 1);
+    expect(records.at(-1)?.polls[0]?.answers[1]?.count).toBe(1);
+    await room.pass(500);
+    expect(JSON.stringify(wall.view?.header)).toContain('a new one has begun');
   }, onePhone));
 
 test('[T6] the list of players and the workshop’s file lose the names of a renamed and of a removed person', () =>
@@ -178,7 +220,10 @@ test('[T6] the list of players and the workshop’s file lose the names of a ren
     await pressNext(room, wall, 'Let a bot do it');
     await waitForResult(room, wall, 0);
     await giveLecturerCommand(room, wall, { type: 'finish' });
-    const savedBy = (one: Person) => JSON.stringify(roomLessonsOf(one).pastWithScenes);
+    const savedBy = (one: Person) =>
+      JSON.stringify(
+        withMentionsResolved(roomLessonsOf(one).pastWithScenes, roomLessonsOf(one).nameOf),
+      );
     expect(savedBy(wall)).toMatch(/Ben.*Cleo|Cleo.*Ben/);
     void room.facilitatorActions.rename(sessionOf(ben).id, 'Adam');
     void room.facilitatorActions.remove(sessionOf(cleo).id);

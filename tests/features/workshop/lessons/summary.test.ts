@@ -3,8 +3,10 @@ import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { shortWorkshop } from '#features/workshop/lessons/content/index.ts';
 import { lessonRecordSchema } from '#features/workshop/lessons/messages.ts';
+import { hallViewSchema } from '#features/workshop/lessons/public-view.ts';
 import {
   describeFinding,
+  summaryForHall,
   withGroupRecord,
   workshopSummaryOf,
 } from '#features/workshop/lessons/summary.ts';
@@ -66,4 +68,12 @@ test('the longest record of the groups fits its schema', () => {
   );
   const [record] = withGroupRecord([], results, planned);
   expect(v.safeParse(lessonRecordSchema, record).issues).toBeUndefined();
+});
+
+test('the hall gets the last verdicts of a long workshop, and the number of the others', () => {
+  const record = { lesson: 'x', verdict: '', results: [], polls: [] };
+  const past = Array.from({ length: 45 }, (_, i) => ({ ...record, title: `Item ${i + 1}` }));
+  const view = { lesson: null, summary: summaryForHall(workshopSummaryOf(past, null)) };
+  const { summary } = v.parse(hallViewSchema, view);
+  expect([summary.verdictsOmitted, summary.verdicts[0].title]).toEqual([5, 'Item 6']);
 });

@@ -2,11 +2,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
-import {
-  lessonRecordSchema,
-  type LessonRecord,
-  type Poll,
-} from '#features/workshop/lessons/messages.ts';
+import { lessonRecordSchema, type LessonRecord } from '#features/workshop/lessons/messages.ts';
 import { Ballots, ballotsSchema } from '#features/workshop/lessons/votes/ballots.ts';
 import { recountedRecord } from '#features/workshop/lessons/votes/recount.ts';
 import type { DiskValue } from '#runtime/room/seats/member-storage.ts';
@@ -51,11 +47,6 @@ export class EarlierWorkshops {
     ballots.exclude((id) => this.#handle.moderation.isRemoved(id));
     const records = workshop?.records.map((record) => recountedRecord(record, ballots)) ?? [];
     return { records, ballots };
-  }
-
-  has({ turns: [turn] }: Poll): boolean {
-    const polls = this.#workshops.flatMap(({ records }) => records).flatMap((one) => one.polls);
-    return polls.some(({ turns }) => turns[0] === turn);
   }
 
   /** Copies the results at once, and resolves when they are written. */

@@ -29,7 +29,7 @@ import type { Identity } from '#runtime/room/seats/identity.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 /** The size limit for decompressed data. The largest possible ballots and the longest agenda fit within it. */
-const unpackedBytesMax = 2_000_000;
+const unpackedBytesMax = 3_000_000;
 
 const textOf = (bytes: Uint8Array | null): string | null =>
   bytes && new TextDecoder().decode(bytes);

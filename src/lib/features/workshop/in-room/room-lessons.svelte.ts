@@ -29,7 +29,7 @@ import {
 } from '#features/workshop/lessons/messages.ts';
 import { LessonParticipant } from '#features/workshop/lessons/participant/participant.ts';
 import { withKnownScenes } from '#features/workshop/lessons/scenes/past-scenes.ts';
-import { workshopSummaryOf } from '#features/workshop/lessons/summary.ts';
+import { summaryForHall, workshopSummaryOf } from '#features/workshop/lessons/summary.ts';
 import type {
   PublicLessonView,
   WorkshopSummaryView,
@@ -46,6 +46,7 @@ import { customTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-item
 import { pendingAgenda } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
 import { LessonControls } from './lesson-controls.svelte.ts';
 import { LiveScenePacer } from './live-scene-pacer.ts';
+import { RecordPages } from './record-pages.ts';
 import { RoomVotes } from './room-votes.ts';
 import { AgendaSender } from './agenda-sender.ts';
 import type { WorkshopRoom } from './workshop-room.ts';
@@ -64,7 +65,7 @@ import {
 const tickMs = 200;
 /** The tick interval outside lessons, in ms. Only facilitators tick then, so that a remote control can start lessons. */
 const idleTickMs = 1_000;
-/** A member gets the whole workshop at most this often, in ms: a small report must not cause a large answer each time. */
+/** A member gets the workshop, or a page, at most this often, in ms: a small report must not cause a large answer each time. */
 const workshopPauseMs = 1_000;
 /**
  * After a report, wait one tick for each block of this many characters. This keeps the large reports of a flooded
@@ -132,6 +133,9 @@ export class RoomLessons implements LessonActions {
   #lastSent = { text: '', at: 0 };
   /** When each member was last sent the whole workshop in reply to a report. */
   readonly #answeredAt = new MemberMap<number>();
+  readonly #pages = new RecordPages();
+  /** When each member was last sent a page of records. */
+  readonly #pageSentAt = new MemberMap<number>();
 
   constructor(handle: WorkshopRoom, screen: FacilitatorScreen) {
     const { room } = handle;
@@ -196,10 +200,9 @@ export class RoomLessons implements LessonActions {
     return customTitleOf(this.agenda);
   }
 
-  /** The finished lessons, with names, and with the scenes that this tab has seen. */
+  /** The finished lessons, with mentions in the place of names, and with the scenes that this tab has seen. */
   get pastWithScenes(): readonly LessonRecord[] {
-    const past = this.controller?.records ?? this.#stored?.workshop.past ?? [];
-    return withMentionsResolved(past, this.nameOf);
+    return this.controller?.records ?? this.#stored?.workshop.past ?? [];
   }
 
   answer(answer: number): void {
@@ -223,18 +226,25 @@ export class RoomLessons implements LessonActions {
 
   #onMessage(from: MemberId, message: LessonMessage): void {
     if (message.type === 'lessonReport' && this.isPresenter) {
-      const { report, version } = message;
+      const { report, version, missingPage } = message;
       const opened = typeof report === 'string' ? this.#opened(from, report) : report;
       if (opened) this.controller?.onReport(from, opened);
       if (version !== this.#version) this.#sendWorkshop(from);
+      if (missingPage !== undefined) this.#sendPage(from, missingPage);
     }
     if (message.type === 'lesson' && from === this.handle.room.presenter) {
       this.#progress = message.progress;
-      if (message.workshop) {
-        this.#follow(from, message.workshop);
-        this.#adopt(message.workshop, message.version);
+      const { workshop, earlierPages = [] } = message;
+      if (workshop) {
+        this.#pages.follow(from, { workshop, earlierPages });
+        this.#followPages(from, message.version);
       }
       if (message.version === this.#version) this.#liveScene = message.scene ?? null;
+      this.#tick();
+    }
+    if (message.type === 'lessonRecords' && from === this.handle.room.presenter) {
+      if (this.#pages.add(from, message.id, message.records))
+        this.#followPages(from, this.#version);
       this.#tick();
     }
     if (message.type === 'lessonAgenda' && from === this.controls.owner) {
@@ -244,6 +254,13 @@ export class RoomLessons implements LessonActions {
     if (message.type === 'lessonRemote') this.#screen.seatChoice.noteLecture();
     if ('sealed' in message) this.#votes.receive(from, message);
     this.controls.receive(from, message);
+  }
+
+  /** A running lesson shows at once. The summary and the results wait until no page is missing. */
+  #followPages(presenter: MemberId, version: number): void {
+    const { whole, latest } = this.#pages;
+    if (whole) this.#follow(presenter, whole);
+    this.#adopt(whole ?? (latest?.workshop.run ? latest.workshop : null), version);
   }
 
   /** Takes the presenter's workshop. A facilitator also saves it, to keep the results after the lessons and a reload. */
@@ -267,19 +284,33 @@ export class RoomLessons implements LessonActions {
     const now = clock.now();
     if (now - (this.#answeredAt.get(to) ?? -Infinity) < workshopPauseMs) return;
     this.#answeredAt.set(to, now);
-    this.handle.room.channel(lessonsActivity).send(to, this.#message(this.workshop));
+    this.handle.room.channel(lessonsActivity).send(to, this.#messageWithWorkshop());
     this.#votes.remind(to);
     this.#agendaSender.remind(to);
   }
 
-  #adopt(workshop: Workshop, version: number): void {
-    if (workshop.run?.lesson !== this.workshop?.run?.lesson) this.#participant = null;
+  #sendPage(to: MemberId, id: string): void {
+    const { room } = this.handle;
+    const now = room.clock.now();
+    const records = this.#pages.pageOf(id);
+    if (!records || now - (this.#pageSentAt.get(to) ?? -Infinity) < workshopPauseMs) return;
+    this.#pageSentAt.set(to, now);
+    room.channel(lessonsActivity).send(to, { type: 'lessonRecords', id, records });
+  }
+
+  #adopt(workshop: Workshop | null, version: number): void {
+    if (workshop?.run?.lesson !== this.workshop?.run?.lesson) this.#participant = null;
     this.workshop = workshop;
     this.#version = version;
   }
 
-  #message(workshop: Workshop | null) {
-    const state = { version: this.#version, workshop, progress: this.#progress };
+  #messageWithWorkshop() {
+    const { workshop = null, earlierPages = [] } = this.#pages.latest ?? {};
+    return { ...this.#message(), workshop, ...(earlierPages.length > 0 && { earlierPages }) };
+  }
+
+  #message() {
+    const state = { version: this.#version, workshop: null, progress: this.#progress };
     const { scene } = this.#scenePacer;
     return { type: 'lesson', ...state, ...(scene && { scene }) } as const;
   }
@@ -371,6 +402,7 @@ export class RoomLessons implements LessonActions {
 
   #forget(): void {
     this.workshop = null;
+    this.#pages.latest = null;
     this.view = null;
     this.#participant = null;
     this.#version = 0;
@@ -396,14 +428,16 @@ export class RoomLessons implements LessonActions {
       this.#stored = { by: id, workshop };
       void this.#storedWorkshop.save(this.#stored);
       const now = clock.wallClock();
-      this.#adopt(controller.publicWorkshop(), now === this.#version ? now + 1 : now);
+      const shown = controller.publicWorkshop();
+      this.#pages.present(id, shown);
+      this.#adopt(shown, now === this.#version ? now + 1 : now);
       this.#scenePacer.forget();
     }
     this.#scenePacer.offer(this.#liveScene, members.present().length, this.#tickedAt);
-    if (this.#isDue(this.#message(null)))
+    if (this.#isDue(this.#message()))
       this.handle.room
         .channel(lessonsActivity)
-        .broadcast(this.#message(isNew ? this.workshop : null));
+        .broadcast(isNew ? this.#messageWithWorkshop() : this.#message());
   }
 
   /** Whether more cards can be encrypted now. After a reload, the keys of the players arrive one by one. */
@@ -453,7 +487,7 @@ export class RoomLessons implements LessonActions {
     const isOver = this.workshop?.run === null && !lesson;
     this.handle.hall.show({
       lesson,
-      summary: isOver ? this.summary : null,
+      summary: isOver ? summaryForHall(this.summary) : null,
     });
   }
 
@@ -476,7 +510,13 @@ export class RoomLessons implements LessonActions {
   #report(presenter: MemberId, report: LessonReport): void {
     const { id } = this.handle.room;
     const { isSecret } = this.handle.own;
-    const message = { type: 'lessonReport', version: this.#version, report } as const;
+    const { missing: missingPage } = this.#pages;
+    const message = {
+      type: 'lessonReport',
+      version: this.#version,
+      report,
+      ...(missingPage && { missingPage }),
+    } as const;
     if (presenter === id) return this.controller?.onReport(id, report);
     const { text, at } = this.#lastSent;
     const pauseMs = tickMs * Math.floor(text.length / reportCharactersPerTick);

@@ -92,6 +92,15 @@ export const nextAgendaItem = ({
 }: Pick<Workshop, 'agenda' | 'run'>): AgendaItem | undefined =>
   run?.place && agenda?.items[run.place.index + 1];
 
+/** Whether one more item may not fit. It can add its own record and that of the groups, and two rounds for each question. */
+function isFullWorkshop(records: readonly LessonRecord[]): boolean {
+  const { pastMax, questionsMax } = lessonLimits;
+  const rounds = records.flatMap(({ polls }) => polls).flatMap(({ turns }) => turns);
+  return records.length + 2 > pastMax || rounds.length + 2 * questionsMax > pastMax;
+}
+const fullWorkshopNote =
+  'The workshop was full, so a new one has begun, and counts from zero. “Results” has both.';
+
 const withoutEarlier = ({ earlier: _earlier, ...workshop }: Workshop): Workshop => workshop;
 const withoutAfterSplit = ({ afterSplit: _after, ...workshop }: Workshop): Workshop => workshop;
 
@@ -195,7 +204,7 @@ export class WorkshopController {
     const lesson = lessonOf(run);
     if (!run || !lesson || run.phase === 'verdict') return past;
     const record = unfinishedLessonRecord(lesson, publicLessonRun(lesson, run), this.ballots);
-    return record ? [...past, record].slice(-lessonLimits.pastMax) : past;
+    return record ? [...past, record] : past;
   }
 
   /** The copy of the workshop that is sent to all members: no agenda, and secret roles are encrypted. */
@@ -243,7 +252,8 @@ export class WorkshopController {
     // Take over first, or the old presenter would start its own next item when the groups return.
     if (this.isSplit && room.presenter && room.presenter !== room.id) void this.takeOver();
     return this.#enqueue(async () => {
-      const replaces = isNewWorkshop && this.records.length > 0;
+      const isFull = !isNewWorkshop && isFullWorkshop(this.records);
+      const replaces = isFull || (isNewWorkshop && this.records.length > 0);
       if (replaces && this.isSplit) await facilitator.callBack();
       const staysSplit = await this.#leadGroupsTo(chosenItemOf(choice));
       const isAlone = !staysSplit && groups.drawable.length + this.#attendance.missing.length === 0;
@@ -252,7 +262,7 @@ export class WorkshopController {
       const run = await this.#firstRun(isAlone ? choiceForOnePerson(choice) : choice, holder);
       const { agenda } = 'agenda' in choice ? choice : this.workshop;
       if (replaces) await this.#replaceWorkshop();
-      else await this.#keepOldestVotes(run);
+      if (isFull) this.#screen.setProblem(fullWorkshopNote);
       this.workshop = { ...withoutAfterSplit(this.workshop), agenda, past: this.records };
       this.#setRun(run);
       if (room.presenter !== room.id) await facilitator.setPresenter(room.id);
@@ -266,15 +276,6 @@ export class WorkshopController {
     this.#counter.topScores = [];
     this.workshop = { ...this.workshop, began: this.#now, run: null, past: [], topScores: [] };
     this.#runner = null;
-  }
-
-  /** The records of `next` may push the oldest ones out of a full list. Their votes then stay in a copy. */
-  async #keepOldestVotes(next: LessonRun): Promise<void> {
-    const { records, earlierWorkshops } = this;
-    const added = experimentOfRun(next) ? 2 : 1;
-    const dropped = records.slice(0, Math.max(0, records.length + added - lessonLimits.pastMax));
-    const polls = dropped.flatMap((record) => record.polls);
-    if (!polls.every((poll) => earlierWorkshops.has(poll))) await earlierWorkshops.add(this);
   }
 
   /** Gives the groups the instruction of `item`, or calls them back if it has none. Resolves to whether they stay. */

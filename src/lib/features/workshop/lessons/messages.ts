@@ -44,8 +44,10 @@ export const lessonLimits = {
   recapMax: 2,
   /** How often interruptions may restart steps in one lesson. The limit keeps a player from blocking it for ever. */
   interruptionsMax: 3,
-  /** The most finished lessons that a workshop keeps. All of them are sent to every latecomer. */
-  pastMax: 40,
+  /** The most finished lessons and items of a workshop, and its most rounds of voting. Then a new workshop begins. */
+  pastMax: 1_000,
+  /** The most records in one message: see record-pages.ts. */
+  recordsPerPage: 40,
   /** One for each experiment. */
   findingsMax: experimentNames.length,
   /** How many of the most recent players' names a workshop keeps. */
@@ -443,6 +445,9 @@ export const emptyLessonReport: LessonReport = { turn: 0, replica: null, actedBy
 export const lessonRepeatMs = 2_000;
 
 const { all, facilitators } = allowedSenders;
+const page = list(lessonRecordSchema, lessonLimits.recordsPerPage);
+const pageId = hex(16);
+const earlierPagesMax = lessonLimits.pastMax / lessonLimits.recordsPerPage - 1;
 
 /**
  * The schemas and rate limits of all lesson messages. A tab ticks five times a second.
@@ -454,7 +459,9 @@ export const lessonMessages = [
     schema: v.strictObject({
       type: v.literal('lesson'),
       version: integerSchema,
-      workshop: v.nullable(workshopSchema),
+      workshop: v.nullable(v.strictObject({ ...workshopSchema.entries, past: page })),
+      /** The pages of records before `workshop.past`. Absent if there are none. */
+      earlierPages: v.exactOptional(list(pageId, earlierPagesMax)),
       progress: lessonProgressSchema,
       /** The picture of the running step. It is absent while the screens show no running cluster. */
       scene: v.exactOptional(clusterSceneSchema),
@@ -467,8 +474,14 @@ export const lessonMessages = [
       version: integerSchema,
       /** A player encrypts the report while roles are secret: in a large room, other tabs forward it. */
       report: v.union([lessonReportSchema, sealed(lessonLimits.sealedReportBytes)]),
+      /** The earlier page that this tab asks for. */
+      missingPage: v.exactOptional(pageId),
     }),
     rule: { from: all, kB: 64, rate: [15, 200], travels: 'to one' },
+  },
+  {
+    schema: v.strictObject({ type: v.literal('lessonRecords'), id: pageId, records: page }),
+    rule: { from: facilitators, kB: 512, rate: [4, 2_000], travels: 'to one' },
   },
   // The next four messages are encrypted for their receiver: a vote, its confirmation, and (for another facilitator)
   // the ballots and the agenda. A vote and its confirmation are sent at most once a tick, and the ballots once a

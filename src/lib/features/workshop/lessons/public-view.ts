@@ -127,8 +127,10 @@ export const hallViewSchema = v.strictObject({
       findings: list(findingSchema, lessonLimits.findingsMax + 1),
       verdicts: list(
         v.strictObject({ title: text, verdict: text, isCustomText: v.optional(v.boolean()) }),
-        lessonLimits.pastMax,
+        lessonLimits.recordsPerPage,
       ),
+      /** How many earlier verdicts the hall does not get. */
+      verdictsOmitted: v.exactOptional(integerSchema),
       topScores: v.nullable(topScoresSchema),
     }),
   ),

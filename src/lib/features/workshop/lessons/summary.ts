@@ -64,7 +64,7 @@ export function withGroupRecord(
   return [
     ...past.filter(({ lesson }) => lesson !== groupsId),
     { lesson: groupsId, title: 'Our groups', verdict, results: [], polls: [], findings },
-  ].slice(-lessonLimits.pastMax);
+  ];
 }
 
 /** Counts the last round of each question that has a right answer. */
@@ -108,3 +108,10 @@ export const workshopSummaryOf = (
   verdicts: past.filter(hasConclusion).map(verdictSummaryOf),
   topScores,
 });
+
+/** A frame to the hall has space for the verdicts of one full agenda. The counts cover all items. */
+export function summaryForHall(summary: WorkshopSummaryView): WorkshopSummaryView {
+  const verdictsOmitted = summary.verdicts.length - lessonLimits.recordsPerPage;
+  if (verdictsOmitted <= 0) return summary;
+  return { ...summary, verdicts: summary.verdicts.slice(verdictsOmitted), verdictsOmitted };
+}

@@ -38,13 +38,15 @@ export const withoutPastScenes = (workshop: Workshop, lesson: Lesson | undefined
 
 /** Restores the scenes that the results of `workshop` lack, from the same results in `before`. */
 export function withKnownScenes(workshop: Workshop, before: Workshop): Workshop {
-  const known = [...before.past, ...(before.run ? [before.run] : [])].flatMap(
-    ({ results }) => results,
+  const keyOf = ({ at, step }: LessonRecord['results'][number]): string => `${at} ${step}`;
+  const results = [...before.past, ...(before.run ? [before.run] : [])].flatMap(
+    (one) => one.results,
   );
+  const known = new Map(results.toReversed().map((result) => [keyOf(result), result.scene]));
   const withScenes = <T extends Pick<LessonRecord, 'results'>>(one: T): T => ({
     ...one,
     results: one.results.map((result) => {
-      const scene = known.find(({ at, step }) => at === result.at && step === result.step)?.scene;
+      const scene = known.get(keyOf(result));
       return scene ? { scene, ...result } : result;
     }),
   });

@@ -7,8 +7,8 @@ import { lessonLimits, type Poll } from '../messages.ts';
 import type { AudienceVote } from '#runtime/hall/content.ts';
 
 const { votersMax, pastMax, questionsMax, nameMax } = lessonLimits;
-/** The most rounds of voting: two for each question of the finished lessons and of the running one. */
-const roundsMax = 2 * questionsMax * (pastMax + 1);
+/** The most rounds of voting: those of a full workshop, and two for each question of the running lesson. */
+const roundsMax = pastMax + 2 * questionsMax;
 const noAnswer = '-';
 
 export const ballotsSchema = v.strictObject({
@@ -127,8 +127,9 @@ export class Ballots {
 
   /** Deletes every round that is not in `turns`. */
   retainRounds(turns: readonly number[]): void {
+    const kept = new Set(turns);
     for (const turn of this.#rounds.keys()) {
-      if (turns.includes(turn)) continue;
+      if (kept.has(turn)) continue;
       this.#rounds.delete(turn);
       this.version++;
     }

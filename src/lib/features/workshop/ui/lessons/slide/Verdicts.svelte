@@ -13,7 +13,7 @@
     readonly isWall: boolean;
   }
   const { summary, own = null, isWall }: Props = $props();
-  const { findings, verdicts, topScores } = $derived(summary);
+  const { findings, verdicts, verdictsOmitted, topScores } = $derived(summary);
 
   const wallRows = 3;
   const shown = $derived(
@@ -43,6 +43,11 @@
   {/if}
   {#if topScores}
     <div class="minor"><Scores {topScores} {own} {isWall} /></div>
+  {/if}
+  {#if verdictsOmitted}
+    <p class="minor">
+      <Text value="The last {verdicts.length} of {verdicts.length + verdictsOmitted} results:" />
+    </p>
   {/if}
   {#each shown as { title, verdict, isCustomText }, i (i)}
     <div class="minor">

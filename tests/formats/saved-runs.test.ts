@@ -152,6 +152,13 @@ test.each(runs.filter((path) => !oldRuns.includes(path)))(
   },
 );
 
+test('a run that lacks its proofs does not say that nobody has one', async () => {
+  const { moments } = (await open('0.7.0/anonymous.run.gz')).run;
+  const headlines = moments.map(({ picture }) => JSON.stringify(headlineOf(picture))).join();
+  expect(headlines).toContain('is lying');
+  expect(headlines).not.toContain('nobody has a proof');
+});
+
 test('a run with acts of the message desk lists them, and its edit replays', async () => {
   const { run, replayed } = await open('record-5-desk/pbft.run.gz');
   expect(storyOf(run).events).toEqual(

@@ -208,12 +208,16 @@ async function saveResults(wall: Page, path: string): Promise<void> {
   expect(await table('question')).toContain(`"${right}","yes",0,1\r\n`);
   expect(await table('person')).toContain(`"Ben",1,"${wrong}","${right}"\r\n`);
   const fromSheet = await saved(buttonNamed(wall, 'Save the workshop'));
-  expect(await readFile(await fromSheet.path(), 'utf8')).toContain(twoAreLeftLesson.title);
+  const [withoutNames = ''] = (await readFile(await fromSheet.path(), 'utf8')).split('<script');
+  expect(withoutNames).toContain(twoAreLeftLesson.title);
+  expect(withoutNames).toMatch(/Replica \d: crashed/);
+  expect(withoutNames).not.toContain('Ben');
   await wall.keyboard.press('Escape');
   await pressNext(wall, 'Finish');
   await expect(wall.getByText('What surprised you?')).toBeVisible();
   await expectReadableWall(wall);
   await pressInSlideMenu(wall, 'Results');
+  await wall.getByLabel('Include names and typed values').check();
   await (await saved(buttonNamed(wall, 'Save the workshop'))).saveAs(path);
   await wall.keyboard.press('Escape');
 }

@@ -132,7 +132,7 @@ test('an anonymous file shows roles, faults and the names of messages', () =>
     const { seats, store } = moments.at(-1).picture;
     const shown = ({ condition, summary }) => [condition, summary.role, summary.commitIndex];
     expect(seats.map(shown)).toEqual(viewOf(ana).seats.map(shown));
-    expect(store.entries).toEqual([{ key: '?', value: '?' }]);
+    expect(store.entries).toEqual([{ key: 'word 1', value: 'word 2' }]);
     expect(
       moments.flatMap(({ picture }) => picture.flights.map(({ message }) => message.name)),
     ).toContain('AppendEntries');

@@ -62,9 +62,10 @@ const textSchema = v.pipe(v.string(), v.maxLength(inputBudgets.record.textCharac
 const timeSchema = v.pipe(v.number(), v.minValue(0), v.maxValue(8.64e15));
 const servedSchema = v.picklist(['log', ...readModes]);
 const sideSchema = v.object({ replica: replicaIdSchema, votes: v.unknown() });
-const claimedForkSchema = v.object({
+/** It keeps the words of the verdict, which an anonymous run needs. */
+const claimedForkSchema = v.looseObject({
   sides: v.tuple([sideSchema, sideSchema]),
-  verdict: v.object({ grounds: v.optional(v.unknown(), []) }),
+  verdict: v.looseObject({ grounds: v.optional(v.unknown(), []) }),
 });
 
 const orNull = <T>(schema: v.GenericSchema<unknown, T>) => v.fallback(v.nullable(schema), null);

@@ -13,6 +13,7 @@ import {
   formatMessage,
 } from '#runtime/tab/message-description.ts';
 import { matchesRecordedEffect } from '#runtime/tab/replica/recorder.ts';
+import { anonymousRunAdvice } from './anonymous-run.ts';
 import type { ReplayedIncarnation } from './replayed-incarnation.ts';
 import type { ReplayedRun } from './replay.ts';
 
@@ -88,7 +89,11 @@ export function replayReportOf({ run, incarnations }: ReplayedRun, code: string)
     title: `${run.anonymous ? 'An anonymous room' : `Room ${run.room}`}, ${results[state]}`,
     steps,
     incarnations: all,
-    gaps: [...describeRecordGaps(run), ...run.missing.map(describeMissingRecording)],
+    gaps: [
+      ...describeRecordGaps(run),
+      ...run.missing.map(describeMissingRecording),
+      ...(run.anonymous ? [anonymousRunAdvice] : []),
+    ],
     difference: different ? differenceReportOf(different, code) : null,
   };
 }

@@ -317,7 +317,8 @@ export function declaredLieLine(situation: Situation): HeadlineLine | null {
   const { picture, protocol, up } = situation;
   const lying = up.filter(({ liar }) => liar === 'declared');
   if (lying.length === 0) return null;
-  const source = `${clause(situation, lying, ['says', 'say'])} so${protocol.signed ? ', but nobody has a proof' : ''}.`;
+  const isUnproved = protocol.signed && !picture.lacksProofs;
+  const source = `${clause(situation, lying, ['says', 'say'])} so${isUnproved ? ', but nobody has a proof' : ''}.`;
   return {
     topic: 'lie',
     title: [`${clause(situation, lying, ['is lying', 'are lying'])}.`],

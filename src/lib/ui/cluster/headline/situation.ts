@@ -17,7 +17,7 @@ import { wasEverUntrusted, harmIn } from '#runtime/cluster/verdicts.ts';
 
 export type HeadlinePicture = Pick<
   StagePicture,
-  'header' | 'seats' | 'convictions' | 'lie' | 'isForked'
+  'header' | 'seats' | 'convictions' | 'lie' | 'isForked' | 'lacksProofs'
 >;
 
 export interface HeadlineContext {

@@ -24,6 +24,16 @@
       seats.flatMap(({ id, name }) => (ids.includes(id) ? name : [])),
       namesMax,
     );
+
+  /** An anonymous run has zeros in the place of keys and signatures. */
+  const isLeftOut = (publicKey: string): boolean => /^0+$/.test(publicKey);
+
+  function describeSignatures({ name, publicKey }: ConvictionView): string {
+    if (publicKey === '') return 'These signatures are simulated.';
+    return isLeftOut(publicKey)
+      ? 'The signatures were left out of this file, so nobody can check them here.'
+      : `Only ${name}’s key can make this signature.`;
+  }
 </script>
 
 <ul aria-label="Convictions">
@@ -57,13 +67,7 @@
       </div>
       <p class="soft">
         <Text value="An honest replica never signs {title}." />
-        <Text
-          value={
-            publicKey === ''
-              ? 'These signatures are simulated.'
-              : `Only ${name}’s key can make this signature.`
-          }
-        />
+        <Text value={describeSignatures(conviction)} />
       </p>
       {#if conviction.hasHelped}
         <p>
@@ -88,12 +92,14 @@
           {#each statements as statement, i (i)}
             <p class="mono">
               <Text value="{statement.kind}: {statement.text}" />
-              <span class="soft" title={statement.signature}>
-                <Text value="signed {statement.signature.replace(/^0{16,}/, '').slice(0, 16)}…" />
-              </span>
+              {#if !isLeftOut(publicKey)}
+                <span class="soft" title={statement.signature}>
+                  <Text value="signed {statement.signature.replace(/^0{16,}/, '').slice(0, 16)}…" />
+                </span>
+              {/if}
             </p>
           {/each}
-          {#if publicKey !== ''}
+          {#if publicKey !== '' && !isLeftOut(publicKey)}
             <p class="soft mono" title={publicKey}>
               <Text value="key {publicKey.slice(0, 16)}…" />
             </p>

@@ -16,7 +16,10 @@
   /** The inspector's tab *Lies*: the proofs, a fork, the fault budget, and the lies of this tab's replica. */
   interface Props {
     /** The moment that the ring shows. */
-    readonly picture: Pick<StagePicture, 'header' | 'seats' | 'convictions' | 'isForked'>;
+    readonly picture: Pick<
+      StagePicture,
+      'header' | 'seats' | 'convictions' | 'isForked' | 'lacksProofs'
+    >;
     /** The fork that signed votes prove. It is shown only if `picture.isForked` is set. */
     readonly fork: ForkView | null;
     /** The tolerated and the declared faults. Absent in a saved run. */
@@ -60,6 +63,8 @@
           <WaitingSlot {conviction} {seats} protocol={header.protocol} />
         {/snippet}
       </ConvictionList>
+    {:else if picture.lacksProofs && accountability}
+      <h2>Proofs were left out of this file</h2>
     {:else}
       <h2>Nobody is convicted</h2>
       <p class="soft">

@@ -31,6 +31,8 @@ export interface StagePicture {
   /** The newest lie that this screen knows of; `null` if no lie is to be drawn now. */
   readonly lie: DrawnLie | null;
   readonly isForked: boolean;
+  /** Set in a saved run from which proofs were left out. A liar may then have been convicted. */
+  readonly lacksProofs?: boolean;
 }
 
 /** Entries that a replica removed later, and after how many ms: by seat, then by index. */

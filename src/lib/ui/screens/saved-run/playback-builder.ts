@@ -16,6 +16,7 @@ import { forkViewOf, type ForkView } from '#ui/cluster/model/events/evidence-vie
 import type { SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
 import type { HistoryMoment, StageHistory } from '#ui/cluster/time/stage-history.ts';
+import { AnonymousEvidence } from './anonymous-evidence.ts';
 import { PlaybackEvidence } from './playback-evidence.ts';
 
 export interface RunPlayback extends StageHistory {
@@ -41,17 +42,21 @@ export class PlaybackBuilder {
   #now = 0;
   readonly #names: Map<MemberId, string>;
   readonly #gaps: ReadonlySet<number>;
+  readonly #isAnonymous: boolean;
+  readonly #lacksProofs: boolean;
   readonly #options: PresenterOptions;
   readonly #sharing = new ObjectInterner();
   readonly #epochs = new Map<number, ClusterPresenter>();
   #presenter: ClusterPresenter | null = null;
-  #evidence: PlaybackEvidence | null = null;
+  #evidence: PlaybackEvidence | AnonymousEvidence | null = null;
   #moments: HistoryMoment[] = [];
   /** Whether the present differs from the last picture in more than heartbeats. */
   #hasNews = false;
   #apartMs = 0;
 
-  constructor({ names, gaps }: Pick<SavedRunHeader, 'names' | 'gaps'>) {
+  constructor({ names, gaps, anonymous, omitted }: SavedRunHeader) {
+    this.#isAnonymous = anonymous;
+    this.#lacksProofs = omitted.includes('proofs');
     this.#names = new Map(names);
     this.#gaps = new Set(gaps.map(([, to]) => to));
     this.#options = {
@@ -74,7 +79,8 @@ export class PlaybackBuilder {
         if (!this.#names.has(id)) this.#names.set(id, name);
       this.#presenter = ClusterPresenter.after(this.#presenter, event, this.#options);
       this.#epochs.set(event.genesis.epoch, this.#presenter);
-      this.#evidence = new PlaybackEvidence(event.genesis, this.#options.name);
+      const Evidence = this.#isAnonymous ? AnonymousEvidence : PlaybackEvidence;
+      this.#evidence = new Evidence(event.genesis, this.#options.name);
     }
     if (event.type !== 'convicted' && event.type !== 'forked') return this.#show(event);
     for (const proved of this.#evidence?.verify(event) ?? []) this.#show(proved);
@@ -136,7 +142,10 @@ export class PlaybackBuilder {
     presenter.advance();
     const { state } = presenter;
     const seats = seatViewsOf(state, { self: null, name: this.#options.name }, this.#now);
-    const picture = this.#sharing.share(presenter.picture(null, seats));
+    const drawn = presenter.picture(null, seats);
+    const picture = this.#sharing.share(
+      this.#lacksProofs ? { ...drawn, lacksProofs: true } : drawn,
+    );
     const sent = Object.values(messagesSentIn(state)).reduce((sum, count) => sum + count, 0);
     if (this.#moments.at(-1)?.at === this.#now) this.#moments.pop();
     this.#moments.push({ at: this.#now, picture, sent });

@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
   import type { WorkshopResults } from '#features/workshop/in-room/earlier-workshops.ts';
   import type { LessonControls } from '#features/workshop/in-room/lesson-controls.svelte.ts';
   import type { WorkshopController } from '#features/workshop/in-room/workshop-controller.ts';
@@ -10,6 +9,7 @@
   import SaveNowButton from '#ui/screens/saved-run/SaveNowButton.svelte';
   import { SaveRunTask } from '#ui/screens/saved-run/save-run-task.svelte.ts';
   import { numberedQuestions } from './csv.ts';
+  import NamesCheckbox from './NamesCheckbox.svelte';
   import { voterNameLookup, saveResultsCsv, saveWorkshop } from './save.ts';
 
   /** The dialog in which a facilitator downloads a workshop's results. It may be open on the wall, so it shows no votes. */
@@ -34,12 +34,14 @@
   const announced = $derived(questions.filter((one) => one.isByName).length);
   const counted = (count: number): string => (count === 1 ? '1 question' : `${count} questions`);
   const saving = new SaveRunTask('Saved.');
+  let hasNames = $state(false);
 
   function saveFile() {
     const results = chosenResults();
-    const named = withMentionsResolved(results.records, voterNameLookup(handle, results.ballots));
+    const nameOf = hasNames ? voterNameLookup(handle, results.ballots) : null;
     if (saving.isBusy) saving.cancel();
-    else void saving.run((progress) => saveWorkshop(handle, named, progress));
+    else
+      void saving.run((progress) => saveWorkshop(handle, results.records, { ...progress, nameOf }));
   }
 </script>
 
@@ -108,6 +110,7 @@
         }
       />
     </p>
+    <NamesCheckbox bind:checked={hasNames} disabled={saving.isBusy} />
     <button type="button" disabled={records.length === 0} onclick={saveFile}>
       <Text value={saving.isBusy ? 'Cancel' : 'Save the workshop'} />
     </button>

@@ -9,6 +9,7 @@ import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
 import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
 import { csvByPerson, csvByQuestion } from './csv.ts';
+import { membersMentionedIn, withPseudonyms } from './pseudonyms.ts';
 import { renderScenes } from './render-scenes.ts';
 import { workshopPageHtml } from './workshop-page.ts';
 
@@ -30,25 +31,40 @@ export function saveResultsCsv(
   by: 'question' | 'person',
 ): void {
   const nameOf = voterNameLookup(handle, ballots);
-  const named = withMentionsResolved(records, nameOf);
-  const table = by === 'question' ? csvByQuestion(named) : csvByPerson(named, ballots, nameOf);
+  const table =
+    by === 'question'
+      ? csvByQuestion(withPseudonyms(records))
+      : csvByPerson(withMentionsResolved(records, nameOf), ballots, nameOf);
   const file = new Blob([table], { type: 'text/csv;charset=utf-8' });
   downloadFile(file, `synod-${handle.room.code}-by-${by}.csv`);
 }
 
-/**
- * Downloads the workshop as one web page with its saved run, and returns that run. The
- * mentions in `records` must already be replaced by names.
- */
-export async function saveWorkshop(
+export interface WorkshopFileOptions extends Omit<SaveRunOptions, 'anonymous'> {
+  /** Gives the players' names. With `null`, the file has no names and no typed values. */
+  readonly nameOf: ((id: MemberId) => string) | null;
+}
+
+/** The records as the workshop's page shows them, and the run that it embeds. Both call a player by the same name. */
+export async function workshopFileContents(
   { room, saveRun }: WorkshopRoom,
   records: readonly LessonRecord[],
-  progress: Omit<SaveRunOptions, 'anonymous'>,
+  { nameOf, ...progress }: WorkshopFileOptions,
+): Promise<{ readonly shown: readonly LessonRecord[]; readonly run: SavedRun | null }> {
+  const options = { ...progress, anonymous: !nameOf, numberedFirst: membersMentionedIn(records) };
+  const run = room.roomConfig?.recorded ? await saveRun(options) : null;
+  return { shown: nameOf ? withMentionsResolved(records, nameOf) : withPseudonyms(records), run };
+}
+
+/** Downloads the workshop as one web page with its saved run, and returns that run. */
+export async function saveWorkshop(
+  handle: WorkshopRoom,
+  records: readonly LessonRecord[],
+  options: WorkshopFileOptions,
 ): Promise<SavedRun | null> {
-  const run = room.roomConfig?.recorded ? await saveRun({ ...progress, anonymous: false }) : null;
-  const scenes = records.flatMap(({ results }) => results.flatMap(({ scene }) => scene ?? []));
+  const { shown, run } = await workshopFileContents(handle, records, options);
+  const scenes = shown.flatMap(({ results }) => results.flatMap(({ scene }) => scene ?? []));
   const site = location.origin + location.pathname;
-  const page = workshopPageHtml(records, site, run?.file ?? null, renderScenes(scenes));
-  downloadFile(new Blob([page], { type: 'text/html' }), `synod-${room.code}-workshop.html`);
+  const page = workshopPageHtml(shown, site, run?.file ?? null, renderScenes(scenes));
+  downloadFile(new Blob([page], { type: 'text/html' }), `synod-${handle.room.code}-workshop.html`);
   return run;
 }

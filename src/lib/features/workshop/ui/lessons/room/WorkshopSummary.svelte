@@ -4,6 +4,7 @@
   import { SaveRunTask } from '#ui/screens/saved-run/save-run-task.svelte.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import type { RoomLessons } from '#features/workshop/in-room/room-lessons.svelte.ts';
+  import NamesCheckbox from '#features/workshop/ui/results/NamesCheckbox.svelte';
   import SlideLayout from '#ui/cluster/stage/SlideLayout.svelte';
   import Verdicts from '../slide/Verdicts.svelte';
 
@@ -15,6 +16,7 @@
   const { lessons, isWall, notes, foot }: Props = $props();
   const { summary, past, handle } = $derived(lessons);
   const saving = new SaveRunTask('Saved.');
+  let hasNames = $state(false);
   const recordings = $derived(handle.room.isFacilitator ? 'the recording' : 'your own recording');
 
   function press() {
@@ -22,7 +24,10 @@
     else
       void saving.run(async (progress) => {
         const { saveWorkshop } = await import('#features/workshop/ui/results/save.ts');
-        return saveWorkshop(handle, lessons.pastWithScenes, progress);
+        return saveWorkshop(handle, lessons.pastWithScenes, {
+          ...progress,
+          nameOf: hasNames ? lessons.nameOf : null,
+        });
       });
   }
 </script>
@@ -43,6 +48,7 @@
             }
           />
         </p>
+        <NamesCheckbox bind:checked={hasNames} disabled={saving.isBusy} />
         <button class="primary" type="button" onclick={press}>
           <Text value={saving.isBusy ? 'Cancel' : 'Save the workshop'} />
         </button>

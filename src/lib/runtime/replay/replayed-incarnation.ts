@@ -35,7 +35,9 @@ import {
 import type { AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
 import { checksumOfValue } from '#runtime/tab/storage/checksum.ts';
 import { summarizeReplica } from '#runtime/host/replica-summary.ts';
+import { anonymousRunProblem } from './anonymous-run.ts';
 import type { StepPosition, IncarnationSteps } from './causal-order.ts';
+import { isReordered, withOriginalKeyOrder } from './key-order.ts';
 import { summarizeStoredMessage } from './recorded-messages.ts';
 
 type Step = Extract<SavedRunLine, { type: 'step' }>;
@@ -126,7 +128,7 @@ export class ReplayedIncarnation implements IncarnationSteps {
     options: ReplayedIncarnationOptions,
   ): Promise<ReplayedIncarnation> {
     const incarnation = new ReplayedIncarnation(head, options);
-    if (options.anonymous) incarnation.problem = withoutValues;
+    if (options.anonymous) incarnation.problem = anonymousRunProblem;
     else await incarnation.#start();
     return incarnation;
   }
@@ -251,7 +253,8 @@ export class ReplayedIncarnation implements IncarnationSteps {
 
   #step(recorded: Step): void {
     if (recorded.event.type === 'edit') return this.#edit(recorded);
-    const event = eventFromRecording(recorded.event);
+    const protocol = protocolNamed(this.head.genesis.protocol);
+    const event = eventFromRecording(withOriginalKeyOrder(recorded.event, protocol));
     this.marks.push({ at: recorded.at, received: this.#receiptIn(event, recorded) });
     if (event.type === 'start') this.isLater = event.durable.size > 0;
     const now = this.#stepCore(event, recorded);
@@ -297,7 +300,10 @@ export class ReplayedIncarnation implements IncarnationSteps {
       const isEqual = (): boolean =>
         matches(effects) ||
         matches(effects.filter((one) => one.type !== 'setTimer' || one.timer !== lieCheckTimer));
-      if (!this.difference && !isEqual()) this.difference = { step, recorded, now: { effects } };
+      if (this.difference || isEqual()) return effects;
+      const hasChecksums = recorded.effects.some((effect) => typeof effect === 'number');
+      if (hasChecksums && isReordered(recorded.event)) this.#leaveUnplayed(withSortedKeys);
+      else this.difference = { step, recorded, now: { effects } };
       return effects;
     } catch (error) {
       this.difference ??= { step, recorded, now: { failure: String(error).slice(0, failureMax) } };
@@ -352,5 +358,5 @@ const failureMax = 1_000;
 const first: IncarnationPosition = { start: 0, incarnations: 0 };
 
 const notAllowed = 'It has code that a person wrote, and that code has not run yet.';
-const withoutValues =
-  'Names and values were left out of this file. Without them, a replica computes other digests.';
+const withSortedKeys =
+  'A tool has sorted the keys of this file. The replica was busy, and recorded only checksums, which depend on their order. Use the file as Synod saved it.';

@@ -8,6 +8,7 @@ import {
   readTextChunks,
   type InputFile,
 } from '#runtime/budget/input-file.ts';
+import { IndentedJsonJoiner, jsonListProblem } from '#runtime/budget/json-lines.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { gzip } from '#runtime/platform/gzip.ts';
@@ -35,24 +36,28 @@ function packedChunksOf(file: InputFile): AsyncIterable<Bytes> {
   // Of a workshop's file only the base64 is read, so its prose may have any bytes.
   if (start.startsWith('<')) return readEmbeddedRun(readTextChunks(file, bytesMax, 'replace'));
   if (start.startsWith('{')) return packLines(readTextChunks(file, bytesMax, 'refuse'));
+  if (/^\[\s*\{/.test(start))
+    throw new FileContentError(`This is no saved run as Synod reads it: ${jsonListProblem}`);
   throw new FileContentError('This is no saved run of Synod, or it is damaged.');
 }
 
 /** An editor may have added blank lines, or removed the end of the last line. */
-function pack(text: string): Promise<Bytes> {
-  const lines = text.split('\n').filter((line) => line.trim() !== '');
-  return gzip([encoder.encode(lines.map((line) => `${line}\n`).join(''))]);
+function pack(lines: readonly string[]): Promise<Bytes> {
+  const filled = lines.filter((line) => line.trim() !== '');
+  return gzip([encoder.encode(filled.map((line) => `${line}\n`).join(''))]);
 }
 
 /** Makes many gzip files of whole lines, as a room does, so that a reader can start near any incarnation. */
 async function* packLines(texts: AsyncIterable<string>): AsyncGenerator<Bytes> {
+  const joiner = new IndentedJsonJoiner();
   let open = '';
   for await (const text of texts) {
     const end = text.lastIndexOf('\n');
-    if (end >= 0) yield await pack(open + text.slice(0, end));
+    const lines = end < 0 ? [] : joiner.join((open + text.slice(0, end)).split('\n'));
+    if (lines.length > 0) yield await pack(lines);
     open = end >= 0 ? text.slice(end + 1) : open + text;
-    if (open.length > inputBudgets.json.charactersMax)
+    if (open.length + joiner.open.length > inputBudgets.json.charactersMax)
       throw new FileContentError(describeRunProblem(jsonTooLongError(), 0));
   }
-  if (open !== '') yield await pack(open);
+  if (open + joiner.open !== '') yield await pack([...joiner.join([open]), joiner.end()]);
 }

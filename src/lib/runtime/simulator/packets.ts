@@ -2,6 +2,7 @@
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { ClientMessage, ClientReply } from '#protocols/shared/contract/service/client.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import { isSameJson } from '#protocols/shared/kit/same.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
 import { envelopePart } from '#runtime/host/envelope-part.ts';
 
@@ -56,8 +57,8 @@ export function pickMessageInTransit(
   where: Where,
 ): { readonly one: PacketInTransit; readonly picked: Packet; readonly rest: Packet | null } | null {
   const matches = (message: unknown): boolean =>
-    Object.entries(where).every(
-      ([field, content]) => JSON.stringify(fieldOf([message], field)) === JSON.stringify(content),
+    Object.entries(where).every(([field, content]) =>
+      isSameJson(fieldOf([message], field), content),
     );
   for (const one of transit) {
     if (one.packet.type !== 'envelope') continue;

@@ -3,7 +3,8 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { printLine, processorTimeMs, showPercent } from './command-support.ts';
 import { readDataFile } from './read-file.ts';
 import { isValidSignature } from './signature-check.ts';
-import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
+import { transcriptLinesOf } from './transcript-lines.ts';
+import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
 import { facilitatorOfGenesisLine } from '#runtime/replay/verify/genesis-line.ts';
 import {
   checkTranscript,
@@ -11,15 +12,11 @@ import {
   type TranscriptFindings,
 } from '#runtime/replay/verify/transcript.ts';
 
-const { bytesMax, linesMax, problemsMax } = inputBudgets.transcript;
+const { bytesMax, problemsMax } = inputBudgets.transcript;
 
 /** Verifies a transcript within `seconds` of CPU time, prints the findings, and returns the exit status. */
 export async function runVerifyCommand(file: string, seconds: number): Promise<number> {
-  const text = await readDataFile(file, bytesMax);
-  const lines = text.split('\n', linesMax + 1);
-  if (lines.length > linesMax) {
-    throw new OverBudgetError(`${file} has more than ${formatThousands(linesMax)} lines.`);
-  }
+  const lines = await transcriptLinesOf(file, await readDataFile(file, bytesMax));
   const begun = processorTimeMs();
   function spend(line: number): void {
     showPercent('Checking', line / lines.length);

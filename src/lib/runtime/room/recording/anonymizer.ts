@@ -48,6 +48,12 @@ interface Vocabulary {
   readonly bugs: readonly string[];
 }
 
+/** Numbers the members as `Replica 1` and so on: those in `first`, then the others as they occur. */
+export function pseudonymsOf(first: readonly MemberId[]): (member: MemberId) => string {
+  const numbers = [...new Set(first)];
+  return (id) => `Replica ${numbers.indexOf(id) + 1 || numbers.push(id)}`;
+}
+
 export class Anonymizer {
   /** The key for scrambling ids and digests. It is never stored, so nobody can test a guess against the file. */
   readonly #secret = randomBytes(32);

@@ -1,6 +1,7 @@
 /** Reads and writes recordings: lines of JSON, compressed with gzip. Concatenated gzip files are a valid gzip file. */
 import { Gunzip } from 'fflate';
 import { jsonTooLongError } from '#runtime/budget/bounded-json.ts';
+import { IndentedJsonJoiner } from '#runtime/budget/json-lines.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { FileTextDecoder } from '#signaling/file-text.ts';
@@ -33,6 +34,7 @@ export interface LineBatch {
  */
 export function* readGzipLines(packed: Bytes, start = 0): Generator<LineBatch> {
   const decoder = new FileTextDecoder('The file', 'refuse');
+  const joiner = new IndentedJsonJoiner();
   const slices: LineBatch[] = [];
   let read = start;
   let from = start;
@@ -47,8 +49,9 @@ export function* readGzipLines(packed: Bytes, start = 0): Generator<LineBatch> {
     lines[0] = open + lines[0];
     fresh = '';
     open = lines.pop() ?? '';
-    count += lines.length;
-    slices.push({ lines, read, start: from });
+    const whole = joiner.join(lines);
+    count += whole.length;
+    slices.push({ lines: whole, read, start: from });
   };
   const gunzip = new Gunzip((plain) => (fresh += decoder.decode(plain, { stream: true })));
   gunzip.onmember = (offset) => {
@@ -61,12 +64,13 @@ export function* readGzipLines(packed: Bytes, start = 0): Generator<LineBatch> {
     read += slice.byteLength;
     gunzip.push(slice, read === packed.byteLength);
     cut();
-    if (open.length > inputBudgets.json.charactersMax) throw jsonTooLongError();
+    if (open.length + joiner.open.length > inputBudgets.json.charactersMax)
+      throw jsonTooLongError();
     if (read - textAt > emptyBytesMax) throw new Error('a part of it has no text');
     if (count > lines.count + lines.perByte * read) {
       throw new OverBudgetError('it has far more lines than a run of its size');
     }
     yield* slices.splice(0);
   }
-  if (open !== '') throw new Error('the end is missing');
+  if (open + joiner.open !== '') throw new Error('the end is missing');
 }

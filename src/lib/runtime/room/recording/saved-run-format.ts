@@ -10,6 +10,7 @@ import { storeSnapshotSchema } from '#protocols/shared/contract/service/state-ma
 import { nameSchema } from '#signaling/rules/names.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
+import { describeSchemaIssue } from '#runtime/budget/schema-issue.ts';
 import { deviceSettingsSchema } from '#runtime/controls/actions.ts';
 import { replicaStepIdSchema } from '#runtime/host/trace-wire.ts';
 import {
@@ -189,7 +190,7 @@ const lineSchema = v.variant('type', [
 export type SavedRunLine = v.InferOutput<typeof lineSchema>;
 
 /**
- * Parses one line of a saved run. Its error messages never quote the untrusted text.
+ * Parses one line of a saved run. Its error messages quote at most a key.
  * @throws OverBudgetError, FormatVersionError, or another error if `text` is not a valid line
  */
 export function parseSavedRunLine(text: string): SavedRunLine {
@@ -198,11 +199,23 @@ export function parseSavedRunLine(text: string): SavedRunLine {
   if (line.success) return line.output;
   const { type, version: found } = Object(value) as Readonly<Record<string, unknown>>;
   const problem = type === 'run' ? formatVersionProblem(storedFormats.savedRun, found) : null;
-  throw problem ? new FormatVersionError(problem) : new Error('a line has the wrong form');
+  if (problem) throw new FormatVersionError(problem);
+  throw new Error(`a line has the wrong form: ${describeSchemaIssue(line.issues[0])}`);
 }
 
-/** Whether a line that Synod wrote is the header of an incarnation. It needs no parsing. */
-export const isIncarnationHeader = (text: string): boolean => text.startsWith('{"type":"life"');
+/**
+ * Whether a line has this `type`. Synod writes that key first, so only a line that another tool has written is parsed.
+ * @throws what `parseBoundedJson` throws
+ */
+function hasType(text: string, type: string): boolean {
+  if (text.startsWith(lineStart)) return text.startsWith(`${type}"`, lineStart.length);
+  return (
+    text.includes(`"${type}"`) && v.is(v.object({ type: v.literal(type) }), parseBoundedJson(text))
+  );
+}
+const lineStart = '{"type":"';
 
-/** Whether a line that Synod wrote belongs to the record. */
-export const isRecordLine = (text: string): boolean => text.startsWith('{"type":"event"');
+export const isIncarnationHeader = (text: string): boolean => hasType(text, 'life');
+
+/** Whether a line belongs to the record. */
+export const isRecordLine = (text: string): boolean => hasType(text, 'event');

@@ -6,7 +6,7 @@ import { strToU8 } from 'fflate';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ScreenSession } from '../joined-room.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
-import { Anonymizer } from './anonymizer.ts';
+import { Anonymizer, pseudonymsOf } from './anonymizer.ts';
 import { RecordingSanitizer, type SanitizedRecording } from './recording-sanitizer.ts';
 import { describeRecordGaps, type SavedRunHeader, type SavedRunLine } from './saved-run-format.ts';
 import type { ReceivedRecordings } from './recording-exchange.ts';
@@ -25,6 +25,8 @@ export interface SaveRunProgress {
 export interface SaveRunOptions {
   /** Whether to leave out the room's code, names, keys and values. */
   readonly anonymous: boolean;
+  /** The members who get the first pseudonyms, so that a text beside the run can use the same ones. */
+  readonly numberedFirst?: readonly MemberId[];
   readonly onProgress: (progress: SaveRunProgress) => void;
   /** Cancels the saving, which then rejects. */
   readonly signal: AbortSignal;
@@ -60,9 +62,8 @@ export async function buildSavedRun(
 ): Promise<SavedRun> {
   const { onProgress, signal } = options;
   const seats = session.run?.membership.members ?? [];
-  const numbers = [...(session.run?.setting.voters ?? [])];
-  const numbered = (id: MemberId): string =>
-    `Replica ${numbers.indexOf(id) + 1 || numbers.push(id)}`;
+  const voters = session.run?.setting.voters ?? [];
+  const numbered = pseudonymsOf([...(options.numberedFirst ?? []), ...voters]);
   const nameOf = (id: MemberId): string => session.moderation.names.get(id) ?? numbered(id);
   const anonymizer = options.anonymous ? new Anonymizer(numbered) : null;
 

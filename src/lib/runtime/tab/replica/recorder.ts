@@ -14,7 +14,7 @@ import type {
   Json,
   Ticks,
 } from '#protocols/shared/contract/replica.ts';
-import { isSame } from '#protocols/shared/kit/same.ts';
+import { isSame, isSameJson } from '#protocols/shared/kit/same.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
 import type { ReplicaStepId, TraceEvent } from '#runtime/host/trace.ts';
 import { checksumOfValue } from '../storage/checksum.ts';
@@ -159,7 +159,7 @@ export class ReplicaRecorder {
 export const matchesRecordedEffect = (effect: unknown, recorded: unknown): boolean =>
   typeof recorded === 'number'
     ? checksumOfValue(effect) === recorded
-    : JSON.stringify(effect) === JSON.stringify(recorded);
+    : isSameJson(effect, recorded);
 
 /** The map that was written as a list of records. */
 export const durableStateFromRecords = (records: unknown): DurableState =>

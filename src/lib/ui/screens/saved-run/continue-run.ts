@@ -13,6 +13,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn } from '#protocols/registry.ts';
 import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
 import type { ReplayedIncarnation } from '#runtime/replay/replayed-incarnation.ts';
+import { anonymousRunAdvice, anonymousRunProblem } from '#runtime/replay/anonymous-run.ts';
 import { inCausalOrder } from '#runtime/replay/causal-order.ts';
 import type { ReplayedRun } from '#runtime/replay/replay.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
@@ -40,6 +41,7 @@ export async function setupFromSavedRun(
   replayed: ReplayedRun,
   moment: number,
 ): Promise<SimulationSetup> {
+  if (replayed.run.anonymous) throw new Error(`${anonymousRunProblem} ${anonymousRunAdvice}`);
   const incarnations = replayed.incarnations.filter(({ isRefused }) => !isRefused);
   const begun = (await progressAt(incarnations, moment)).filter(({ taken }) => taken > 0);
   const epoch = Math.max(...begun.map(({ incarnation }) => incarnation.head.genesis.epoch));

@@ -1,4 +1,5 @@
 /** Splits the text of a transcript into its lines, and recognises files that people mistake for one. */
+import { lineCharactersMax } from '#protocols/shared/kit/evidence/transcript.ts';
 import { BadArgumentsError } from './command-support.ts';
 import { openBlob } from '#runtime/budget/input-file.ts';
 import { IndentedJsonJoiner, jsonListProblem } from '#runtime/budget/json-lines.ts';
@@ -9,20 +10,23 @@ import { readRunFile } from '#runtime/replay/run-file.ts';
 
 const { linesMax } = inputBudgets.transcript;
 
-/** Yields the lines of `text`. An object that is printed with indentation counts as one. */
-function* jsonLinesOf(text: string): Generator<string> {
+/** The lines of `text`, but few more than the limit. An object that is printed with indentation counts as one. */
+function jsonLinesOf(text: string): string[] {
   const joiner = new IndentedJsonJoiner();
-  for (const [line] of text.matchAll(/(?<=^|\n)[^\n]*/g)) yield* joiner.join([line]);
-  if (joiner.open !== '') yield joiner.end();
+  const lines: string[] = [];
+  for (const [line] of text.matchAll(/(?<=^|\n)[^\n]*/g)) {
+    lines.push(...joiner.join([line]));
+    if (joiner.open.length > lineCharactersMax) lines.push(joiner.end());
+    if (lines.length > linesMax) break;
+  }
+  return joiner.open === '' ? lines : [...lines, joiner.end()];
 }
 
 /** @throws BadArgumentsError, OverBudgetError */
 export async function transcriptLinesOf(file: string, text: string): Promise<string[]> {
   if (/^\s*\[\s*\{/.test(text))
     throw new BadArgumentsError(`${file} is no transcript as Synod reads it: ${jsonListProblem}`);
-  const lines = jsonLinesOf(text)
-    .take(linesMax + 1)
-    .toArray();
+  const lines = jsonLinesOf(text);
   await refuseSavedRun(file, text.startsWith('<') ? text : (lines[0] ?? ''));
   if (lines.length <= linesMax) return lines;
   throw new OverBudgetError(`${file} has more than ${formatThousands(linesMax)} lines.`);

@@ -122,6 +122,11 @@ test('one list of all lines gets the command that undoes it', async () => {
   await expect(verify(JSON.stringify(transcript))).rejects.toThrow("jq -c '.[]'");
 });
 
+test('[T9] an object with millions of indented lines is refused', async () => {
+  const endless = `{\n${' \n'.repeat(2_000_000)}`;
+  await expect(replaySummaryOf(gzipSync(endless))).rejects.toThrow('far more lines');
+});
+
 test('verify says what to do with a saved run', async () => {
   await expect(verify(readFixture('0.7.0/workshop.html'))).rejects.toThrow('“replay” checks');
   await expect(verify(readFixture('0.7.0/anonymous.run.gz'))).rejects.toThrow(

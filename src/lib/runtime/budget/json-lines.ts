@@ -15,15 +15,23 @@ export class IndentedJsonJoiner {
   /** Returns the lines that are complete now. All but the joined ones are unchanged. */
   join(lines: readonly string[]): string[] {
     const whole: string[] = [];
+    // A string that grows by millions of small pieces takes far more memory than a list.
+    let pieces: string[] = [];
     for (const line of lines) {
-      if (this.open !== '' && /^\s/.test(line)) this.open += line.trimStart() || ' ';
-      else if (this.open !== '' && line.startsWith('}')) whole.push(this.end() + line);
-      else {
-        if (this.open !== '') whole.push(this.end());
-        if (line === '{') this.open = line;
-        else whole.push(line);
+      if (this.open !== '') {
+        if (/^\s/.test(line)) {
+          pieces.push(line.trimStart() || ' ');
+          continue;
+        }
+        const isEnd = line.startsWith('}');
+        whole.push(this.end() + pieces.join('') + (isEnd ? line : ''));
+        pieces = [];
+        if (isEnd) continue;
       }
+      if (line === '{') this.open = line;
+      else whole.push(line);
     }
+    this.open += pieces.join('');
     return whole;
   }
 

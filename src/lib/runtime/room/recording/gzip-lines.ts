@@ -9,6 +9,9 @@ import { FileTextDecoder } from '#signaling/file-text.ts';
 /** Compressed bytes that are read at once. They may expand to a thousand times as many. */
 const sliceBytes = 8_192;
 
+/** So many lines of an indented object count as one towards the limit on lines. */
+const indentedLinesPerLine = 8;
+
 const encoder = new TextEncoder();
 
 export const toJsonLine = (value: unknown): string => `${JSON.stringify(value)}\n`;
@@ -50,7 +53,7 @@ export function* readGzipLines(packed: Bytes, start = 0): Generator<LineBatch> {
     fresh = '';
     open = lines.pop() ?? '';
     const whole = joiner.join(lines);
-    count += whole.length;
+    count += Math.max(whole.length, lines.length / indentedLinesPerLine);
     slices.push({ lines: whole, read, start: from });
   };
   const gunzip = new Gunzip((plain) => (fresh += decoder.decode(plain, { stream: true })));

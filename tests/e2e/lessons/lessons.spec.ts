@@ -210,7 +210,7 @@ async function saveResults(wall: Page, path: string): Promise<void> {
   const fromSheet = await saved(buttonNamed(wall, 'Save the workshop'));
   const [withoutNames = ''] = (await readFile(await fromSheet.path(), 'utf8')).split('<script');
   expect(withoutNames).toContain(twoAreLeftLesson.title);
-  expect(withoutNames).toMatch(/Replica \d: crashed/);
+  expect(withoutNames).toMatch(/R\d: crashed/);
   expect(withoutNames).not.toContain('Ben');
   await wall.keyboard.press('Escape');
   await pressNext(wall, 'Finish');

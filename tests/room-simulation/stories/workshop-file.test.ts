@@ -55,8 +55,10 @@ test('[T9] the workshop’s file has names and typed values only on request, and
       const [{ scene, at }] = shown[0].results;
       const { moments, zeroAt } = await play(file);
       const { picture } = moments.findLast((moment) => zeroAt + moment.at <= at + 500);
-      const namesOf = ({ seats }) => seats.map(({ name, condition }) => `${name} ${condition}`);
+      const namesOf = ({ seats }) =>
+        seats.map(({ name, condition }) => `${name.at(-1)} ${condition}`);
       expect(namesOf(picture).sort()).toEqual(namesOf(scene).sort());
+      expect(JSON.stringify(picture.seats)).toContain('"key":"lunch","value":"pizza"');
       expect((await replaySummaryOf(file)).gaps.join()).toContain(box);
       await expect(setupFromSavedRun(file, await replayFile(file), at)).rejects.toThrow(box);
     }

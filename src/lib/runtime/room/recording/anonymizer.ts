@@ -59,14 +59,17 @@ export class Anonymizer {
   readonly #secret = randomBytes(32);
   /** Returns the pseudonym that replaces a member's name. */
   readonly nameOf: (member: MemberId) => string;
+  /** The keys and values that the record keeps, because no person has made them up. */
+  readonly keptTexts: ReadonlySet<string>;
   readonly #vocabularies = new Map<RoomProtocolName, Vocabulary>();
   /** The vocabulary of the current incarnation's protocol. */
   #vocabulary: Vocabulary = { fields: new Map(), lies: [], bugs: [] };
   /** A cache of scrambled values, because the same ids and digests occur in many steps. */
   readonly #recent = new Map<string, string>();
 
-  constructor(nameOf: (member: MemberId) => string) {
+  constructor(nameOf: (member: MemberId) => string, keptTexts: ReadonlySet<string> = new Set()) {
     this.nameOf = nameOf;
+    this.keptTexts = keptTexts;
   }
 
   idOf(member: MemberId): MemberId {

@@ -27,6 +27,8 @@ export interface SaveRunOptions {
   readonly anonymous: boolean;
   /** The members who get the first pseudonyms, so that a text beside the run can use the same ones. */
   readonly numberedFirst?: readonly MemberId[];
+  /** The keys and values that stay in an anonymous record. */
+  readonly keptTexts?: ReadonlySet<string>;
   readonly onProgress: (progress: SaveRunProgress) => void;
   /** Cancels the saving, which then rejects. */
   readonly signal: AbortSignal;
@@ -65,7 +67,7 @@ export async function buildSavedRun(
   const voters = session.run?.setting.voters ?? [];
   const numbered = pseudonymsOf([...(options.numberedFirst ?? []), ...voters]);
   const nameOf = (id: MemberId): string => session.moderation.names.get(id) ?? numbered(id);
-  const anonymizer = options.anonymous ? new Anonymizer(numbered) : null;
+  const anonymizer = options.anonymous ? new Anonymizer(numbered, options.keptTexts) : null;
 
   const answers = await answersTo(session, options);
   const events = await packRecord(record, anonymizer, options);

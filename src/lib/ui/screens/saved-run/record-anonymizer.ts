@@ -11,6 +11,7 @@ import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.t
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { leftOut, type Anonymizer } from '#runtime/room/recording/anonymizer.ts';
 import { schemaLiteralsOf } from '#ui/cluster/model/untrusted/schema-walk.ts';
+import { createTextFilter } from '#ui/cluster/model/untrusted/text-filter.ts';
 import { freeTextTag, replaceUntrustedTextTags } from '#ui/cluster/model/untrusted/text-tags.ts';
 
 const digits = /^[0-9a-f/]*$/;
@@ -26,15 +27,20 @@ export class RecordAnonymizer {
   readonly #anonymizer: Anonymizer;
   /** By their tags, the words that several replicas use for their messages. One replica alone could write anything. */
   readonly #commonWords: ReadonlyMap<string, string>;
+  /** By their tags, the keys and values that stay. None of them is hidden. */
+  readonly #keptTexts: ReadonlyMap<string, string>;
   /** The number of each key and value, by its tag. */
   readonly #wordNumbers = new Map<string, number>();
   #literals: ReadonlySet<unknown> = schemaLiteralsOf([eventSchemaOf(null)]);
 
-  constructor(anonymizer: Anonymizer, { writers }: Pick<Moderation, 'writers'>) {
-    const words = writers
+  constructor(anonymizer: Anonymizer, moderation: Moderation) {
+    const words = moderation.writers
       .newest()
       .filter(({ kind, claims }) => kind === 'words' && claims.size > 1);
+    const filter = createTextFilter(moderation)();
+    const kept = [...anonymizer.keptTexts].filter((text) => filter(freeTextTag(text)) === text);
     this.#anonymizer = anonymizer;
+    this.#keptTexts = new Map(kept.map((text) => [freeTextTag(text), text]));
     this.#commonWords = new Map(words.map(({ text }) => [freeTextTag(text), text]));
   }
 
@@ -108,6 +114,8 @@ export class RecordAnonymizer {
     if (this.#literals.has(text)) return text;
     if (digits.test(text))
       return signatureFields.has(field) ? '0'.repeat(text.length) : this.#scramble(text);
+    const kept = this.#keptTexts.get(text);
+    if (kept) return kept;
     if (!storeFields.has(field))
       return (field === 'name' && this.#commonWords.get(text)) || leftOut;
     const number = this.#wordNumbers.get(text) ?? this.#wordNumbers.size + 1;

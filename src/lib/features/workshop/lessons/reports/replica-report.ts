@@ -31,7 +31,7 @@ const membershipChangeString = 'new voters';
 /** Maps a lesson's commands, keys and values to indexes. A command with `random()` gets an entry per possible roll. */
 export class LessonStringTable {
   readonly keys: readonly string[];
-  readonly #all: readonly string[];
+  readonly all: readonly string[];
 
   constructor(lesson: Lesson) {
     const sent = lessonActionsOf(lesson).flatMap((one) => ('send' in one ? one.send : []));
@@ -47,7 +47,7 @@ export class LessonStringTable {
     );
     this.keys = [...new Set(commands.flatMap((one) => commandTexts(one, 'key')))];
     const entries = commands.map(shortCommand);
-    this.#all = [
+    this.all = [
       unknownStringPlaceholder,
       '',
       ...entries,
@@ -59,7 +59,7 @@ export class LessonStringTable {
   }
 
   numberOf(text: string): number {
-    return Math.max(0, this.#all.indexOf(text));
+    return Math.max(0, this.all.indexOf(text));
   }
 
   /** The string index for a log entry. A batch is represented by its first command. */
@@ -72,7 +72,7 @@ export class LessonStringTable {
   }
 
   at(number: number): string {
-    return this.#all[number] ?? unknownStringPlaceholder;
+    return this.all[number] ?? unknownStringPlaceholder;
   }
 }
 

@@ -9,7 +9,7 @@ import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
 import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
 import { csvByPerson, csvByQuestion } from './csv.ts';
-import { membersMentionedIn, withPseudonyms } from './pseudonyms.ts';
+import { builtInTextsOf, membersMentionedIn, withPseudonyms } from './pseudonyms.ts';
 import { renderScenes } from './render-scenes.ts';
 import { workshopPageHtml } from './workshop-page.ts';
 
@@ -50,7 +50,12 @@ export async function workshopFileContents(
   records: readonly LessonRecord[],
   { nameOf, ...progress }: WorkshopFileOptions,
 ): Promise<{ readonly shown: readonly LessonRecord[]; readonly run: SavedRun | null }> {
-  const options = { ...progress, anonymous: !nameOf, numberedFirst: membersMentionedIn(records) };
+  const options = {
+    ...progress,
+    anonymous: !nameOf,
+    numberedFirst: membersMentionedIn(records),
+    keptTexts: builtInTextsOf(records),
+  };
   const run = room.roomConfig?.recorded ? await saveRun(options) : null;
   return { shown: nameOf ? withMentionsResolved(records, nameOf) : withPseudonyms(records), run };
 }

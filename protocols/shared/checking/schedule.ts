@@ -278,6 +278,8 @@ const pastIncarnationSchema = v.strictObject({
       v.strictObject({ lies: v.array(behaviourSchema) }),
     ]),
   ),
+  /** Set if the run has no recording of the replica at this moment. Nobody knows its promises, so it never starts. */
+  isUnrecorded: v.exactOptional(v.literal(true)),
   /** The replica's messages that were still in flight. */
   sent: v.array(v.strictObject({ to: replicaIdSchema, message: v.unknown() })),
 });

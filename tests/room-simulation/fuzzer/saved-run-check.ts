@@ -62,7 +62,7 @@ export class SavedRunCheck {
   async run(): Promise<number> {
     const { founder } = this.#room;
     const session = founder.screen?.session;
-    if (!session?.run || !session.roomConfig?.recorded) return 0;
+    if (!session?.run || !session.recordings.order?.recorded) return 0;
     const samples = [...this.#samples];
     const { file } = await saveRun(this.#room, founder, { hurry: AbortSignal.abort() });
     const run = await playSavedRun(file, null, () => undefined);

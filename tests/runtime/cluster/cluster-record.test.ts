@@ -22,7 +22,7 @@ function browser() {
     onTabEvent: (listener) => (state.emit = listener),
   };
   const clock = { now: () => state.now, wallClock: () => state.now };
-  const session = { code: 'ROOM', platform, clock, roomConfig: state };
+  const session = { code: 'ROOM', platform, clock, recordings: { order: state } };
   async function open() {
     const record = new ClusterRecord({ session, seat }, limits);
     await new Promise((resolve) => setTimeout(resolve));
@@ -94,7 +94,7 @@ test('a tab that is killed loses only what came after its last write', async () 
   expect(await contentOf(await open())).toEqual(['epoch', 'one', 'two', 'gap', 'epoch']);
 });
 
-test('switching the recording off deletes the record', async () => {
+test('a stop that 0.7.0 has ordered deletes the record', async () => {
   const { disk, state, open, note } = browser();
   const record = await open();
   for (const text of ['one', 'two', 'three']) await note(record, text);
@@ -105,4 +105,22 @@ test('switching the recording off deletes the record', async () => {
   state.recorded = true;
   await note(record, 'again');
   expect(await contentOf(record)).toEqual(['gap', 'epoch', 'again']);
+});
+
+test('a stop keeps the record, and a deletion also reaches a tab that was closed meanwhile', async () => {
+  const { disk, state, open, note } = browser();
+  const record = await open();
+  await note(record, 'one');
+  Object.assign(state, { recorded: false, keepsRun: true });
+  await note(record, 'unrecorded');
+  expect(await contentOf(record)).toEqual(['epoch', 'one']);
+  state.recorded = true;
+  await note(record, 'again');
+  expect(await contentOf(record)).toEqual(['epoch', 'one', 'gap', 'epoch', 'again']);
+  state.runDeletions = 1;
+  const later = await open();
+  expect([...disk.values()].filter((value) => value?.parts)).toEqual([]);
+  await note(later, 'new');
+  expect(await contentOf(later)).toEqual(['gap', 'epoch', 'new']);
+  expect(await contentOf(await open())).toContain('new');
 });

@@ -2,21 +2,19 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { RoomConfigStore } from '#runtime/room/config/config-store.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import {
-  recordingChunkBytesMax,
-  recordedBytesMax,
-} from '#runtime/room/recording/recording-store.ts';
+import { recordingChunkBytesMax } from '#runtime/room/recording/recording-store.ts';
 import type { IncarnationHeader, SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
-import {
+import { recordedBytesMax } from '#runtime/room/recording/tab-recordings.ts';
+import type {
   RecordingExchange,
-  type RecordingMessage,
+  RecordingMessage,
 } from '#runtime/room/recording/recording-exchange.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { encodeJsonLine, readGzipLines, toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
-import { PlainClock, type Clock } from '#runtime/platform/clock.ts';
+import { PlainClock } from '#runtime/platform/clock.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
+import { pageWithoutStorage, recordingExchangeOf } from './recording-fixtures.ts';
 import { gzip } from '#runtime/platform/gzip.ts';
 
 const ana = r(0);
@@ -47,11 +45,7 @@ function recordings(
   send: (to: MemberId, message: RecordingMessage) => void = () => undefined,
   roomConfig = { recorded: true },
 ): RecordingExchange {
-  return new RecordingExchange(
-    { clock },
-    { newest: { roomConfig } } as unknown as RoomConfigStore,
-    send,
-  );
+  return recordingExchangeOf({ clock, send, order: () => roomConfig });
 }
 
 /** The recordings of Ana, and those of Ben, who asks her. */
@@ -114,21 +108,6 @@ describe('the recordings of a replica', () => {
     expect(linesIn((await bens.of(ana)).packed).map(labelOf)).toEqual(['life 7']);
   });
 
-  test('are not waited for if their tab does not answer', async () => {
-    const impatient: Clock = {
-      now: () => 0,
-      wallClock: () => 0,
-      setTimeout: (late) => {
-        queueMicrotask(late);
-        return 0;
-      },
-      clear: () => undefined,
-    };
-    const configStore = { newest: null } as RoomConfigStore;
-    const alone = new RecordingExchange({ clock: impatient }, configStore, () => undefined);
-    expect(await alone.of(ben)).toEqual({ packed: new Uint8Array(), isWhole: false });
-  });
-
   test('stay within their space: old incarnations make room, and one that fills it alone ends', async () => {
     const { incarnations } = recordings();
     const mebibyte = step(0, 2 ** 20);
@@ -141,7 +120,23 @@ describe('the recordings of a replica', () => {
     expect(incarnations.add(2, mebibyte)).toBe(false);
   });
 
-  test('are deleted when the facilitator switches off recording', async () => {
+  test('share that space with those of the tab’s bots, and all end when it is full', async () => {
+    const platform = pageWithoutStorage(clock);
+    const members = [0, 1, 2, 3].map((i) => recordingExchangeOf({ clock, platform, id: r(i) }));
+    const mebibyte = step(0, 2 ** 20);
+    for (const { incarnations } of members) incarnations.begin(head(1));
+    let added = 0;
+    while (members[added % 4].incarnations.add(1, mebibyte)) added++;
+    expect(added).toBe(Math.floor(recordedBytesMax / mebibyte.length));
+    expect(members.filter(({ incarnations }) => incarnations.add(1, step(1)))).toEqual([]);
+    expect(
+      linesIn(await members[0].own())
+        .map(labelOf)
+        .at(-1),
+    ).toBe('full');
+  });
+
+  test('are deleted by a stop that 0.7.0 has ordered', async () => {
     const roomConfig = { recorded: true };
     const exchange = recordings(undefined, roomConfig);
     exchange.incarnations.begin(head(1));

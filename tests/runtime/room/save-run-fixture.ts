@@ -2,11 +2,10 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import type { RoomConfigStore } from '#runtime/room/config/config-store.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { IncarnationHeader } from '#runtime/room/recording/saved-run-format.ts';
 import { recordingChunkBytesMax } from '#runtime/room/recording/recording-store.ts';
-import { RecordingExchange } from '#runtime/room/recording/recording-exchange.ts';
+import type { RecordingExchange } from '#runtime/room/recording/recording-exchange.ts';
 import { buildSavedRun, type SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
@@ -14,11 +13,19 @@ import type { RoomSession } from '#runtime/room/session.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import type { RecordedIncarnation } from '../../protocols/fixtures/recordings.ts';
 import { genesisOf, recordLikeTabs } from '../replay/saved-run-fixtures.ts';
+import { recordingExchangeOf } from './recording-fixtures.ts';
 import { gzip } from '#runtime/platform/gzip.ts';
 
 export const gzipText = (text: string): Promise<Bytes> => gzip([new TextEncoder().encode(text)]);
 
-const noRecord = { lines: () => [], gaps: [], omitted: [], members: [], hides: () => false };
+const noRecord = {
+  lines: () => [],
+  gaps: [],
+  omitted: [],
+  members: [],
+  incarnations: new Map(),
+  hides: () => false,
+};
 
 export class SaveRunFixture {
   readonly clock = new ManualClock();
@@ -30,6 +37,7 @@ export class SaveRunFixture {
   readonly answers = new Map<MemberId, Bytes | null>();
   readonly asked = new Set<MemberId>();
   isFacilitator = true;
+  isLinked = true;
 
   constructor(protocol: ProtocolName, names = ['Ana', 'Ben', 'Eve'], eventsMax = 400) {
     this.incarnations = recordLikeTabs(protocol, { eventsMax }).slice(0, names.length);
@@ -54,14 +62,12 @@ export class SaveRunFixture {
 
   save(options: Partial<SaveRunOptions> = {}) {
     const { genesis, ids, clock, isFacilitator } = this;
-    const configStore = { newest: { roomConfig: { recorded: true } } } as RoomConfigStore;
-    const recordings: RecordingExchange = new RecordingExchange(
-      { clock },
-      configStore,
-      (to, { first }) => {
-        void this.#answer(recordings, to, first);
-      },
-    );
+    const recordings: RecordingExchange = recordingExchangeOf({
+      clock,
+      id: ids[0],
+      send: (to, { first }) => void this.#answer(recordings, to, first),
+      isLinked: () => this.isLinked,
+    });
     recordings.incarnations.begin(this.head(0));
     recordings.incarnations.add(1, this.incarnations[0]?.text ?? '');
     const members = { present: () => genesis.roster };

@@ -5,16 +5,13 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
 import { replayReportOf } from '#runtime/replay/report.ts';
-import type { RoomConfigStore } from '#runtime/room/config/config-store.ts';
 import { roomMessageRules } from '#runtime/room/guard/message-table.ts';
-import {
-  recordingChunkBytesMax,
-  recordedBytesMax,
-} from '#runtime/room/recording/recording-store.ts';
-import { RecordingExchange } from '#runtime/room/recording/recording-exchange.ts';
+import { recordingChunkBytesMax } from '#runtime/room/recording/recording-store.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
+import { recordedBytesMax } from '#runtime/room/recording/tab-recordings.ts';
+import { recordingExchangeOf } from './recording-fixtures.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { testSavedRunHeader } from '../replay/saved-run-fixtures.ts';
@@ -145,7 +142,7 @@ describe('waiting for a silent member', () => {
   test('[T5] ends with what has come, and names the member', async () => {
     const { room, isLast, saved } = waiting();
     await isLast;
-    room.clock.advance(inputBudgets.saving.chunkMs);
+    room.clock.advance(inputBudgets.saving.downloadMs);
     expect((await saved).missing).toEqual([{ member: r(eve), name: 'Eve', why: 'silent' }]);
   });
 
@@ -159,17 +156,17 @@ describe('waiting for a silent member', () => {
 });
 
 test.each([
-  ['each part at the last moment', recordingChunkBytesMax, 25_000],
+  ['each part slowly', recordingChunkBytesMax, 250_000],
   ['one byte at a time', 1, 5_000],
 ])('[T5] a member that sends %s cannot hold the saver', async (_, size, msMax) => {
   const clock = new ManualClock();
   const trickle = (to: MemberId, { first }: { first: number }): void =>
     queueMicrotask(() => {
-      clock.advance(inputBudgets.saving.chunkMs - 1);
       const part = { first, total: recordedBytesMax, bytes: '00'.repeat(size) };
       void recordings.onMessage(to, { type: 'recording', ...part });
+      clock.advance(4_999);
     });
-  const recordings = new RecordingExchange({ clock }, { newest: null } as RoomConfigStore, trickle);
+  const recordings = recordingExchangeOf({ clock, send: trickle });
   const begun = clock.now();
   const { packed, isWhole } = await recordings.of(r(eve));
   expect(isWhole).toBe(false);

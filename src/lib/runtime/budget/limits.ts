@@ -73,7 +73,7 @@ export const inputBudgets = {
     commandMs: 5_000,
   },
 
-  /** Limits on the recordings of one member. That member's page stops recording when it reaches them. */
+  /** Limits on the recordings of one member. In a page, all members of the tab share the first two. */
   recording: {
     bytesMax: 33_554_432,
     /** The length of the text after decompression. */
@@ -112,12 +112,11 @@ export const inputBudgets = {
 
   /** The timeouts of *Save this run*, which downloads the recordings of the other members. */
   saving: {
-    /** How long to wait for one chunk of a recording. */
-    chunkMs: 5_000,
-    /** The timeout for a whole recording: a base, plus time per received chunk. A slow sender must not block saving. */
-    downloadMs: 15_000,
-    downloadMsPerChunk: 1_000,
-    downloadMsMax: 120_000,
+    /** A request that has no answer after this long is repeated, and each further time after twice as long. */
+    askAgainMs: 5_000,
+    /** How long to wait for a tab that is linked: a base, plus time per received chunk. It must not block saving for ever. */
+    downloadMs: 120_000,
+    downloadMsPerChunk: 2_000,
     /** The total time for checking all received recordings. */
     checkingMsMax: 120_000,
   },

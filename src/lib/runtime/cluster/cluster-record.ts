@@ -10,6 +10,7 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
+import { deletesRun } from '#runtime/room/recording/recording-order.ts';
 import {
   MemberStorage,
   type DiskValue,
@@ -72,6 +73,8 @@ export class ClusterRecord {
   readonly #storage: MemberStorage;
   /** The number of the newest piece on the disk. */
   readonly #last: DiskValue<number>;
+  /** The room's `runDeletions` when the kept pieces were recorded. Absent for 0. */
+  readonly #storedDeletions: DiskValue<number>;
   /** The newest piece of a page that was closing, because its last write to the disk may not have ended. */
   readonly #unwritten: TabValue<Piece | null>;
   readonly #opened: Promise<void>;
@@ -93,6 +96,12 @@ export class ClusterRecord {
   /** One write runs at a time, so that no part is compressed twice. */
   #writing = Promise.resolve();
   #isOn = true;
+  /** `null` until the disk has answered. */
+  #deletions: number | null = null;
+  /** Whether nothing was recorded since the record was deleted. */
+  #isErased = false;
+  /** The number of the newest piece that was deleted. */
+  #erasedUpTo = -1;
 
   constructor(
     { session, seat }: Pick<JoinedRoom, 'session' | 'seat'>,
@@ -103,6 +112,7 @@ export class ClusterRecord {
     this.#limits = limits;
     this.#storage = new MemberStorage({ platform, seat, code });
     this.#last = this.#storage.onDisk('record-end', integerSchema);
+    this.#storedDeletions = this.#storage.onDisk('record-deletions', integerSchema);
     this.#unwritten = this.#storage.inTab('record-end', v.nullable(pieceSchema));
     this.#flushedAt = clock.now();
     this.#opened = this.#open();
@@ -120,11 +130,8 @@ export class ClusterRecord {
 
   add(received: ClusterEvent): void {
     const event = withoutLeaderChanges(received);
-    const { clock, roomConfig } = this.#session;
-    const isOn = roomConfig?.recorded ?? true;
-    if (isOn && !this.#isOn) this.#restate();
-    if (!isOn && this.#isOn) this.#erase();
-    this.#isOn = isOn;
+    const { clock } = this.#session;
+    this.#followOrder();
     if (event.type === 'epoch') {
       this.#facts.clear();
       this.#summaries.clear();
@@ -134,7 +141,8 @@ export class ClusterRecord {
       this.#facts.delete(key);
       this.#facts.set(key, event);
     }
-    if (!isOn) return;
+    if (!this.#isOn) return;
+    this.#isErased = false;
     const text = this.#textOf(event.type === 'steps' ? this.#shortened(event) : event);
     this.#pending.push(text);
     this.#pendingCharacters += text.length;
@@ -145,7 +153,10 @@ export class ClusterRecord {
   /** Yields all that is kept up to now, oldest first. */
   async *read(): AsyncGenerator<RecordPart> {
     await this.#opened;
+    this.#followOrder();
     this.#flush();
+    // A piece that a stop has closed may still be on its way to the disk.
+    await this.#writing;
     const newest = this.#piece;
     const numbers = this.#keptNumbers();
     const summaries = new Map<ReplicaId, StepBatch['summary']>();
@@ -168,7 +179,38 @@ export class ClusterRecord {
     const unwritten = this.#unwritten.load();
     this.#unwritten.save(null);
     if (unwritten) await this.#write(unwritten);
-    this.#number = Math.max((await this.#last.load()) ?? -1, unwritten?.number ?? -1);
+    const [last, deletions] = await Promise.all([this.#last.load(), this.#storedDeletions.load()]);
+    this.#number = Math.max(last ?? -1, unwritten?.number ?? -1);
+    // A new record has nothing that an earlier order could mean.
+    const ordered = this.#session.recordings.order?.runDeletions ?? 0;
+    this.#deletions = deletions ?? 0;
+    if (this.#number < 0) this.#setDeletions(ordered);
+    this.#followOrder();
+  }
+
+  #followOrder(): void {
+    const { order } = this.#session.recordings;
+    if (!order) return;
+    if (this.#deletions !== null && deletesRun(order, this.#deletions)) {
+      if (!this.#isErased) this.#erase();
+      this.#setDeletions(order.runDeletions ?? 0);
+    }
+    if (order.recorded === this.#isOn) return;
+    this.#isOn = order.recorded;
+    this.#flush();
+    this.#beginAnew();
+  }
+
+  #setDeletions(deletions: number): void {
+    if (deletions !== this.#deletions) void this.#storedDeletions.save(deletions);
+    this.#deletions = deletions;
+  }
+
+  /** The next events begin a piece after a gap. */
+  #beginAnew(): void {
+    this.#piece = null;
+    this.#summaries.clear();
+    this.#restate();
   }
 
   /** Most batches have only heartbeats. Their summary is most of their size, so it is stored only when it has changed. */
@@ -207,7 +249,7 @@ export class ClusterRecord {
       if (!isPlain(part)) continue;
       piece.parts[i] = toBase64(await this.#session.platform.gzip([strToU8(part)]));
     }
-    if (this.#isOn) await this.#slot(piece.number).save(piece);
+    if (piece.number > this.#erasedUpTo) await this.#slot(piece.number).save(piece);
   }
 
   #restate(): void {
@@ -218,15 +260,13 @@ export class ClusterRecord {
     );
   }
 
-  /** Deletes everything, because the facilitator has switched recording off. */
   #erase(): void {
-    this.#piece = null;
+    this.#isErased = true;
+    this.#erasedUpTo = this.#number ?? -1;
     this.#pending = [];
     this.#pendingCharacters = 0;
-    this.#summaries.clear();
-    void this.#opened.then(() => {
-      for (const number of this.#keptNumbers()) void this.#slot(number).save(null);
-    });
+    this.#beginAnew();
+    for (const number of this.#keptNumbers()) void this.#slot(number).save(null);
   }
 
   #textOf(event: object): string {

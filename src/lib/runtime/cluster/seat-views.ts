@@ -35,6 +35,9 @@ export function seatViewsOf(
     const isOverdue = condition === 'unknown' && now - cluster.beganAt > firstReportMsMax;
     // Ignore a removed seat's declared lies, because a tab that joined after the removal cannot know them.
     const declared = condition === 'removed' ? [] : declaration.behaviours;
+    const isUnrecorded = seat.isObserved
+      ? condition === 'unknown'
+      : !summary && seat.isSummaryCurrent;
     const known = {
       id,
       name: viewer.name(id),
@@ -54,7 +57,7 @@ export function seatViewsOf(
       slow: seatSlownessOf({ lag, stale: isSilent, heardAgoMs, link: tab }),
       lag,
       summary,
-      ...(!summary && seat.isSummaryCurrent && !seat.isObserved && { isUnrecorded: true }),
+      ...(isUnrecorded && { isUnrecorded }),
       timer: visibleTimerOf(seat, cluster),
       ...seat.settings,
       faults: faultsOf(cluster, id, isSilent && tab.isAway ? [] : seat.settings.faults),

@@ -62,8 +62,8 @@ export const groupDoor = (members: readonly MemberId[]): Door => ({
 });
 
 /**
- * The config fields that a first member may set: those for epochs and bots, and two that repeat the facilitator's
- * orders. All other fields must keep their initial values.
+ * The config fields that a first member may set: those for epochs and bots, one that repeats the facilitator's
+ * order, and `recorded`, which stored configs have set, and which has no effect in a group. All other fields must keep their initial values.
  */
 const freeConfigFields = [
   'genesis',

@@ -80,7 +80,6 @@ export class GroupStarter {
     const door = groupDoor(members);
     if (!isSame(door, session.door)) void facilitator.changeDoor(() => door);
     if (order.lies !== session.roomConfig?.lies) void facilitator.allowLies(order.lies);
-    if (order.recorded !== session.roomConfig?.recorded) void facilitator.record(order.recorded);
   }
 
   /** The seats of the pending epoch, or of the running one if none is pending. */

@@ -44,7 +44,9 @@ export const groupSplitEntries = {
 
 export const groupOrderSchema = v.strictObject({
   ...groupSplitEntries,
-  /** The next three fields are copied from the big room's config. An experiment always allows its lies. */
+  /** The next fields are copied from the big room's config. An experiment always allows its lies. */
+  keepsRun: v.exactOptional(v.boolean()),
+  runDeletions: v.exactOptional(integerSchema),
   lies: v.boolean(),
   recorded: v.boolean(),
   hidden: v.pipe(v.array(textSchema(16)), v.maxLength(256)),

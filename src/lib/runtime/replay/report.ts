@@ -26,6 +26,8 @@ const ends = {
   crashed: 'At the end, the replica stopped; steps after its last message may be missing.',
   over: 'At the end, its epoch was over; steps after its last message may be missing.',
   full: 'Later steps are missing: there was no more space.',
+  stopped: 'Later steps are missing: recording was stopped.',
+  lost: 'Later steps may be missing: its tab was closed before it had stored them.',
 } as const;
 
 const onlyChecksum = 'another effect: the replica was busy, and recorded only its checksum';

@@ -16,7 +16,10 @@ import type { MemberStorage } from './seats/member-storage.ts';
 import type { SessionEvent } from './session-events.ts';
 
 /** The running epoch: its configuration, and this member's client. */
-export type EpochHandle = Pick<EpochRun, 'genesis' | 'setting' | 'membership' | 'submit' | 'watch'>;
+export type EpochHandle = Pick<
+  EpochRun,
+  'genesis' | 'setting' | 'membership' | 'submit' | 'watch' | 'areStatementsRefused'
+>;
 
 /** One member's access to one room. The member is a person or a bot. */
 export interface RoomHandle {

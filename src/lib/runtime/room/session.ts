@@ -205,7 +205,7 @@ export class RoomSession implements RoomHandle {
       changed: () => this.#onMembershipChange(),
     });
     this.shareKeys = new ShareKeyCollector(parts, members, send);
-    this.recordings = new RecordingExchange(parts, this.configStore, send);
+    this.recordings = this.#createRecordings();
     this.forensics = this.#createForensics();
     this.files = new RoomFiles({
       ...parts,
@@ -282,6 +282,15 @@ export class RoomSession implements RoomHandle {
       messenger,
       members,
       facilitatorPresence,
+    });
+  }
+
+  #createRecordings(): RecordingExchange {
+    return new RecordingExchange({
+      ...this.#sharedOptions(),
+      // A group follows the big room's facilitators, and not its first member.
+      order: () => this.#options.group?.order ?? this.roomConfig,
+      isLinked: (member) => this.links.isReachable(member),
     });
   }
 
@@ -429,6 +438,7 @@ export class RoomSession implements RoomHandle {
     this.writer.close();
     this.lieRepeater.close();
     this.traceSender.cancelTimer();
+    this.recordings.incarnations.close();
     this.run?.close();
     this.mesh.leave(reason);
   }
@@ -627,6 +637,7 @@ export class RoomSession implements RoomHandle {
       case 'read':
         return this.guard.tick();
       case 'behaved':
+      case 'statementsRefused':
         return this.#changed();
       case 'prints':
         return this.files.addPrints(event.lines);
@@ -659,6 +670,7 @@ export class RoomSession implements RoomHandle {
     this.clockStop.tick();
     this.writer.tick();
     this.orderSender.tick();
+    this.recordings.incarnations.tick();
     this.presence.remind();
     if (this.facilitatorPresence.isAbandoned) this.freeze.suspend();
     else this.freeze.resume();

@@ -32,6 +32,8 @@ export interface SimulatedMachineContext {
   readonly cluster: string;
   /** How often the machine had started before this simulation began. */
   readonly starts: number;
+  /** Whether it stands for a replica of a real room whose state is unknown. It never starts. */
+  readonly isUnrecorded: boolean;
   readonly timing: Timing;
   readonly queue: EventQueue;
   readonly clock: SkewedClock;
@@ -149,8 +151,12 @@ export class SimulatedMachine {
     else this.#running?.host.unfreeze();
   }
 
+  get isUnrecorded(): boolean {
+    return this.#context.isUnrecorded;
+  }
+
   start(): void {
-    if (this.#running || this.lost) return;
+    if (this.#running || this.lost || this.isUnrecorded) return;
     this.#context.onBack();
     const { self, roster, cluster, timing, disk, create, keys, refused, relevanceOf, onStatement } =
       this.#context;

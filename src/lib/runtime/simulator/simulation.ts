@@ -325,6 +325,7 @@ export class Simulation {
         this.monitor.distrust(self);
       },
       starts: (recorded?.incarnation ?? 1) - 1,
+      isUnrecorded: recorded?.isUnrecorded ?? false,
       timing,
       queue: this.queue,
       clock,

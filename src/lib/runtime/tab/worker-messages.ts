@@ -227,6 +227,8 @@ export type FromReplicaWorker =
    * depends on such a write.
    */
   | { readonly type: 'unstored'; readonly unstored: UnstoredWrites | null }
+  /** Whether the disk refuses the signed statements that the replica has seen. */
+  | { readonly type: 'statementsRefused'; readonly isRefused: boolean }
   /** The disk was read and the core started. */
   | { readonly type: 'booted' }
   /** Answers each `behave`, once its lies are in force or have failed to load. */

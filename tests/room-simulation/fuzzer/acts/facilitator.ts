@@ -118,8 +118,10 @@ export const facilitatorFuzzActions = {
   'keep writing': facilitatorFuzzAction(2, ({ screen: { session, facilitatorActions } }) =>
     facilitatorActions.keepWriting(!session.roomConfig?.keepWriting),
   ),
-  record: facilitatorFuzzAction(1, ({ screen, view }) =>
-    screen.facilitatorActions.record(!view.header.recorded),
+  record: facilitatorFuzzAction(1, ({ screen: { facilitatorActions }, view: { header } }) =>
+    header.isRunKept && !header.recorded && header.epoch % 2 === 0
+      ? facilitatorActions.deleteRun()
+      : facilitatorActions.record(!header.recorded),
   ),
   moderate: facilitatorFuzzAction(1, ({ screen: { facilitatorActions }, view, random }) =>
     random.pick([

@@ -9,7 +9,7 @@ import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
 import { savedRunOf } from '#ui/screens/saved-run/save-files.ts';
 
-const savingMsMax = 30_000;
+const savingMsMax = 150_000;
 
 /**
  * Node compresses and joins bytes in real time. Virtual time must stand still meanwhile, so that equal runs stay equal.
@@ -40,9 +40,10 @@ export async function saveRun(
     anonymous: false,
     ...options,
     signal: new AbortController().signal,
-    onProgress({ step }) {
+    onProgress(progress) {
+      options.onProgress?.(progress);
       // The rest of the work needs nothing from the room.
-      hasAnswers = step === 'checking';
+      hasAnswers = progress.step === 'checking';
       if (hasAnswers) stopWaiting();
     },
   });

@@ -11,6 +11,7 @@ import {
   type Activity,
   type ActivityConfigChange,
 } from '../activity.ts';
+import { isRunKept } from '../recording/recording-order.ts';
 import { nextConfigCounterValue, type RoomConfig, type PartitionSides } from './room-config.ts';
 import { firstFacilitatorOf } from '../entry/hall-hosting.ts';
 import type { RoomConfigUpdate } from './config-store.ts';
@@ -137,9 +138,21 @@ export class Facilitator {
     return this.#update(() => ({ hallWrites }));
   }
 
-  /** Whether the room is recorded. If not, all tabs delete what they have. */
+  /** Starts or stops recording. After a stop, all tabs keep what they have. */
   record(recorded: boolean): Promise<void> {
-    return this.#update(() => ({ recorded }));
+    return this.#update((config) => ({
+      recorded,
+      keepsRun: config.genesis !== null && isRunKept(config),
+    }));
+  }
+
+  /** Stops recording, and makes all tabs delete what they have. A tab that is away does so when it returns. */
+  deleteRun(): Promise<void> {
+    return this.#update(({ runDeletions = 0 }) => ({
+      recorded: false,
+      keepsRun: false,
+      runDeletions: nextConfigCounterValue(runDeletions),
+    }));
   }
 
   setPresenter(presenter: MemberId | null): Promise<void> {

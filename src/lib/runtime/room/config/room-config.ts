@@ -134,6 +134,10 @@ const roomConfigEntries = {
   isOverflowHall: v.boolean(),
   /** Whether the tabs record what their replicas do. */
   recorded: v.boolean(),
+  /** Whether the tabs keep the run while `recorded` is off. If it is absent, they delete it. */
+  keepsRun: v.exactOptional(v.boolean()),
+  /** A counter that changes whenever a facilitator deletes the run. Absent for 0. */
+  runDeletions: v.exactOptional(integerSchema),
   /**
    * The facilitator who presents lessons; `null`: the screens show none. A latecomer must know this at once, because a
    * lesson may hide the cluster.
@@ -384,10 +388,12 @@ export function codeToPrefetchOf(roomConfig: RoomConfig | null): readonly CodePa
 }
 
 /** Extracts the settings that all groups must follow from the big room's config; `null` unless the room is split. */
-export function groupOrderOf({ split, lies, recorded, moderation }: RoomConfig): GroupOrder | null {
+export function groupOrderOf(roomConfig: RoomConfig): GroupOrder | null {
+  const { split, lies, recorded, keepsRun = false, runDeletions = 0, moderation } = roomConfig;
   if (!split) return null;
   const { id, instruction, heals, experiment, tries } = split;
-  const order = { id, instruction, heals, tries, ...(experiment && { experiment }) };
+  const run = { ...(keepsRun && { keepsRun }), ...(runDeletions > 0 && { runDeletions }) };
+  const order = { id, instruction, heals, tries, ...run, ...(experiment && { experiment }) };
   const needsLies = isLieExperiment(experiment);
   return { ...order, lies: lies || needsLies, recorded, hidden: moderation.hidden };
 }

@@ -81,6 +81,8 @@ export class EpochRun {
   machine: ReplicaMachine | null = null;
   /** The messages that a freeze or the desk keeps back. */
   counts = nothingWaiting;
+  /** Whether the disk refuses the signed statements that the replica has seen. */
+  areStatementsRefused = false;
   /** Aborted when the epoch is over for this tab. */
   readonly #over = new AbortController();
   readonly #platform: MemberPlatform;
@@ -268,6 +270,7 @@ export class EpochRun {
   #onStart(machine: ReplicaMachine): void {
     this.#client.connect(machine);
     this.lostWrites.started();
+    this.areStatementsRefused = false;
     const { id: member, name } = this.#seat;
     const { incarnation, source } = machine;
     const file = source !== null && { source };
@@ -286,6 +289,7 @@ export class EpochRun {
     if (event.type === 'condition') return this.#onCondition(event.state);
     if (event.type === 'codeMissing') return void this.#restartReplicaWithCode();
     if (event.type === 'waiting') this.counts = event;
+    if (event.type === 'statementsRefused') this.areStatementsRefused = event.isRefused;
     if (event.type === 'unstored') this.lostWrites.report(event.unstored);
     this.#emit(event);
     if (event.type === 'send' && event.recorded !== '') this.#record(event.recorded);

@@ -8,18 +8,25 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
-import type { RoomConfigStore } from '../config/config-store.ts';
 import { PeerRequests } from '../peer-requests.ts';
 import {
   RecordingStore,
   recordingChunkBytesMax,
-  recordedBytesMax,
   type RecordingChunk,
+  type RecordingStoreOptions,
 } from './recording-store.ts';
+import { recordedBytesMax } from './tab-recordings.ts';
+import type { RecordingOrder } from './recording-order.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { concatChunks } from './gzip-lines.ts';
 
-const { chunkMs, downloadMs, downloadMsPerChunk, downloadMsMax } = inputBudgets.saving;
+const { askAgainMs, downloadMs, downloadMsPerChunk } = inputBudgets.saving;
+/** How often a download checks that its tab is still linked, in ms. */
+const linkCheckMs = 1_000;
+/** The longest pause between two requests, in ms. The guard accepts an answer only for a minute. */
+const askAgainMsMax = 40_000;
+/** An honest tab stops recording only after it has passed its limit. */
+const downloadBytesMax = recordedBytesMax + 8 * recordingChunkBytesMax;
 
 /** Asks for the receiver's recordings, from byte `first` on. */
 export const recordingWantedSchema = v.strictObject({
@@ -58,24 +65,27 @@ export interface RecordingLimits {
   readonly hasSpaceFor?: (bytes: number) => boolean;
 }
 
+export interface RecordingExchangeOptions extends RecordingStoreOptions {
+  readonly clock: Clock;
+  readonly send: (to: MemberId, message: RecordingMessage) => void;
+  /** Whether `member` gets this tab's messages. */
+  readonly isLinked: (member: MemberId) => boolean;
+}
+
 export class RecordingExchange {
   readonly incarnations: RecordingStore;
-  readonly #clock: Clock;
-  readonly #send: (to: MemberId, message: RecordingMessage) => void;
+  readonly #options: RecordingExchangeOptions;
   readonly #requests: PeerRequests<MemberId, RecordingChunk>;
 
-  constructor(
-    { clock }: { readonly clock: Clock },
-    configStore: RoomConfigStore,
-    send: (to: MemberId, message: RecordingMessage) => void,
-  ) {
-    this.incarnations = new RecordingStore(
-      clock,
-      () => configStore.newest?.roomConfig.recorded ?? false,
-    );
-    this.#clock = clock;
-    this.#send = send;
-    this.#requests = new PeerRequests(clock);
+  constructor(options: RecordingExchangeOptions) {
+    this.incarnations = new RecordingStore(options);
+    this.#options = options;
+    this.#requests = new PeerRequests(options.clock);
+  }
+
+  /** What the facilitators have ordered about recording; `null` until a room config has arrived. */
+  get order(): RecordingOrder | null {
+    return this.#options.order();
   }
 
   /** Answers a request for this tab's recordings, or takes in a chunk. Unsolicited chunks are ignored. */
@@ -84,7 +94,7 @@ export class RecordingExchange {
       return this.#requests.answer(from, { ...message, bytes: hexToBytes(message.bytes) });
     }
     const chunk = await this.incarnations.read(message.first);
-    this.#send(from, { type: 'recording', ...chunk, bytes: bytesToHex(chunk.bytes) });
+    this.#options.send(from, { type: 'recording', ...chunk, bytes: bytesToHex(chunk.bytes) });
   }
 
   /** The recordings of this tab's replica up to now, compressed. */
@@ -92,26 +102,46 @@ export class RecordingExchange {
     return (await readAllChunks((first) => this.incarnations.read(first))).packed;
   }
 
-  /** Downloads another member's recordings; members answer only facilitators. On timeout, returns what has arrived. */
+  /**
+   * Downloads another member's recordings; members answer only facilitators. If the member's link ends, or the time is
+   * up, it returns what has arrived.
+   */
   of(member: MemberId, { signal, hasSpaceFor }: RecordingLimits = {}): Promise<ReceivedRecordings> {
-    const askedAt = this.#clock.now();
-    let bytes = 0;
+    let until = this.#options.clock.now() + downloadMs;
     return readAllChunks(async (first) => {
-      const allowedMs = Math.min(
-        downloadMsMax,
-        downloadMs + (downloadMsPerChunk * bytes) / recordingChunkBytesMax,
-      );
-      const chunk = await this.#requests.ask(member, {
-        send: () => this.#send(member, { type: 'recordingWanted', first }),
-        accepts: (answer) => answer.first >= first,
-        waitMs: chunkMs,
-        until: askedAt + allowedMs,
-        signal,
-      });
+      const chunk = await this.#chunkOf(member, first, { until, signal });
       if (!chunk || hasSpaceFor?.(chunk.bytes.byteLength) === false) return null;
-      bytes += chunk.bytes.byteLength;
+      until += downloadMsPerChunk;
       return chunk;
     });
+  }
+
+  /** Asks again from time to time, because a request is lost if its link is replaced. */
+  async #chunkOf(
+    member: MemberId,
+    first: number,
+    { until, signal }: { readonly until: number; readonly signal: AbortSignal | undefined },
+  ): Promise<RecordingChunk | null> {
+    const { clock, send, isLinked } = this.#options;
+    let askAt = clock.now();
+    let pauseMs: number = askAgainMs;
+    const askIfDue = (): void => {
+      if (clock.now() < askAt) return;
+      askAt = clock.now() + pauseMs;
+      pauseMs = Math.min(2 * pauseMs, askAgainMsMax);
+      send(member, { type: 'recordingWanted', first });
+    };
+    do {
+      const chunk = await this.#requests.ask(member, {
+        send: askIfDue,
+        accepts: (answer) => answer.first >= first,
+        waitMs: linkCheckMs,
+        until,
+        signal,
+      });
+      if (chunk) return chunk;
+    } while (isLinked(member) && clock.now() < until && !signal?.aborted);
+    return null;
   }
 }
 
@@ -124,8 +154,8 @@ async function readAllChunks(
   let until = Infinity;
   while (next < until) {
     const chunk = await read(next);
-    // Offsets may be large after old recordings were dropped, but no honest member has more than `recordedBytesMax`.
-    if (!chunk || chunk.total - chunk.first > recordedBytesMax) break;
+    // Offsets may be large after old recordings were dropped, but no honest member has more than `downloadBytesMax`.
+    if (!chunk || chunk.total - chunk.first > downloadBytesMax) break;
     // Ignores steps that are recorded after the first answer.
     until = Math.min(until, chunk.total);
     // The sender has evicted old incarnations during the download, so start again from the oldest that remains.

@@ -11,6 +11,7 @@ import type { Anonymizer } from './anonymizer.ts';
 import {
   parseSavedRunLine,
   type IncarnationHeader,
+  type RecordingEndReason,
   type SavedRunLine,
 } from './saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
@@ -32,6 +33,8 @@ export interface SanitizedRecording {
    * for saving the run ran out. `hidden`: all was read, but some incarnations are left out.
    */
   readonly end: 'whole' | 'invalid' | 'late' | 'hidden';
+  /** The number of each incarnation that was read, and why its recording ends; `null` if it goes on. */
+  readonly incarnations: ReadonlyMap<number, RecordingEndReason | null>;
 }
 
 export interface RecordingSanitizerOptions {
@@ -70,8 +73,10 @@ export class RecordingSanitizer {
     this.#spent.resume();
     const begunMs = this.#spent.read();
     let end: SanitizedRecording['end'] = 'whole';
+    const ends = new Map<number, RecordingEndReason | null>();
     try {
       let incarnations = 0;
+      let current = 0;
       let isHidden = false;
       for (const text of textsIn(answer)) {
         const spentMs = this.#spent.read();
@@ -92,7 +97,10 @@ export class RecordingSanitizer {
         if (line.type === 'life') {
           await writer.begin();
           isHidden = false;
+          current = line.incarnation;
+          ends.set(current, null);
         }
+        if (line.type === 'end') ends.set(current, line.why);
         isHidden ||= !anonymizer && hides(line);
         if (isHidden) {
           writer.dropIncarnation();
@@ -107,7 +115,7 @@ export class RecordingSanitizer {
       end = 'invalid';
     }
     await writer.flush().catch(() => (end = 'invalid'));
-    return { packed: writer.packed, end };
+    return { packed: writer.packed, end, incarnations: ends };
   }
 
   /** Returns `line` with the sender's real name. Throws if the line is about the whole room or another member. */

@@ -1,26 +1,12 @@
-/**
- * The recordings of one member's replica: one for each incarnation, from a start to its end. The page keeps them within
- * {@link recordedBytesMax}: the oldest make room for newer ones, and one that fills the space alone ends.
- *
- * A worker hands over plain text. Compression takes more time than recording itself, so under load the page puts it
- * off until plain text takes half of the space.
- */
+/** The recordings of one member's replica in one room: one for each incarnation, from a start to its end. */
 import { inputBudgets } from '#runtime/budget/limits.ts';
-import type { RecordingEndReason, IncarnationHeader } from './saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { toJsonLine } from './gzip-lines.ts';
-import type { Clock } from '#runtime/platform/clock.ts';
-import { gzip } from '#runtime/platform/gzip.ts';
-
-/** Space for the recordings of one replica in its page, in bytes. */
-export const recordedBytesMax = inputBudgets.recording.bytesMax;
-/** How many characters of text are compressed into one chunk. */
-const pieceCharacters = 262_144;
-/** New lines are buffered up to this many characters. If that takes less than `calmMs`, the replica is under load. */
-const freshMax = 65_536;
-const calmMs = 500;
-
-const encoder = new TextEncoder();
+import { Recording } from './recording.ts';
+import { deletesRun, type RecordingOrder } from './recording-order.ts';
+import type { RecordingEndReason, IncarnationHeader } from './saved-run-format.ts';
+import { TabRecordings, type RecordingSeat } from './tab-recordings.ts';
 
 /** Bytes in one chunk of a recording, as members send it to each other. */
 export const recordingChunkBytesMax = 131_072;
@@ -34,96 +20,90 @@ export interface RecordingChunk {
   readonly bytes: Bytes;
 }
 
-interface IncarnationRecording {
-  readonly incarnation: number;
-  /** The compressed chunks, in order. */
-  readonly packed: Bytes[];
-  /** Text that is not compressed yet. */
-  plain: string[];
-  /** A buffer for the newest lines. The worker hands over lines with every message that the replica sends. */
-  fresh: string;
-  /** The total length of the recorded text, before compression. */
-  characters: number;
-  ended: boolean;
-}
-
-/** The approximate total size in bytes. A character counts as one byte, because nearly all are ASCII. */
-const sizeOf = (pieces: readonly (Bytes | string)[]): number =>
-  pieces.reduce((sum, { length }) => sum + length, 0);
-
-function collect(recording: IncarnationRecording): void {
-  if (recording.fresh !== '') recording.plain.push(recording.fresh);
-  recording.fresh = '';
+export interface RecordingStoreOptions {
+  readonly platform: PagePlatform;
+  readonly seat: RecordingSeat;
+  readonly code: string;
+  /** The order that holds now; `null` until one has arrived. */
+  readonly order: () => RecordingOrder | null;
 }
 
 export class RecordingStore {
-  readonly #clock: Pick<Clock, 'now'>;
-  readonly #isRecorded: () => boolean;
-  #incarnations: IncarnationRecording[] = [];
-  /** The compressed size of all evicted incarnations, which is the offset of the first one that remains. */
-  #dropped = 0;
-  #packing: Promise<void> = Promise.resolve();
-  #collectedAt = -Infinity;
+  readonly #options: RecordingStoreOptions;
+  readonly #tab: TabRecordings;
+  /** The recording that this store has begun last. */
+  #newest: Recording | null = null;
 
-  /** @param isRecorded whether the room is recorded now; if it is not, nothing is kept. */
-  constructor(clock: Pick<Clock, 'now'>, isRecorded: () => boolean) {
-    this.#clock = clock;
-    this.#isRecorded = isRecorded;
+  constructor(options: RecordingStoreOptions) {
+    this.#options = options;
+    this.#tab = TabRecordings.of(options.platform);
+    this.#tab.ofSeat(options.seat);
+  }
+
+  /** Whether a reload would lose recordings of this tab. */
+  get isRefused(): boolean {
+    return this.#tab.isRefused;
   }
 
   /** A new incarnation begins. Returns whether to record it. */
   begin(head: IncarnationHeader): boolean {
-    const { incarnation } = head;
-    const last = this.#incarnations.at(-1);
-    if (last) this.#makeRoom(last);
-    if (this.#incarnations.length >= inputBudgets.recording.incarnationsMax) this.#drop();
-    const plain = [toJsonLine(head)];
-    this.#incarnations.push({
-      incarnation,
-      packed: [],
-      plain,
-      fresh: '',
-      characters: 0,
-      ended: false,
+    const { platform, seat, code: room } = this.#options;
+    const order = this.#options.order();
+    if (!order?.recorded) return false;
+    this.#newest = new Recording({
+      member: seat.id,
+      incarnation: head.incarnation,
+      room,
+      deletions: order.runDeletions ?? 0,
+      begunAt: platform.clock.wallClock(),
     });
-    return this.#mayKeep();
+    this.#newest.add(toJsonLine(head));
+    this.#tab.begin(seat, this.#newest);
+    this.#dropUnwanted();
+    return !this.#newest.isEnded;
   }
 
   /** Adds the next lines of an incarnation. Returns whether to record more of it. */
   add(incarnation: number, text: string): boolean {
-    const recording = this.#incarnations.find((one) => one.incarnation === incarnation);
-    if (!this.#mayKeep() || !recording || recording.ended) return false;
-    recording.fresh += text;
-    recording.characters += text.length;
-    if (recording.fresh.length < freshMax) return true;
-    collect(recording);
-    const now = this.#clock.now();
-    const plainMax = now - this.#collectedAt >= calmMs ? pieceCharacters : recordedBytesMax / 2;
-    this.#collectedAt = now;
-    if (sizeOf(recording.plain) >= plainMax) void this.#pack(recording, pieceCharacters);
-    return this.#makeRoom(recording);
+    const recording = this.#newest;
+    this.#endIfStopped();
+    if (recording?.origin.incarnation !== incarnation || recording.isEnded) return false;
+    this.#tab.add(recording, text);
+    return !recording.isEnded;
   }
 
   /** Ends the recording of the running incarnation, if there is one. */
   end(why: RecordingEndReason): void {
-    const recording = this.#incarnations.at(-1);
-    if (!recording || recording.ended) return;
-    recording.ended = true;
-    collect(recording);
-    recording.plain.push(toJsonLine({ type: 'end', why }));
+    this.#endIfStopped();
+    this.#newest?.end(why);
+  }
+
+  /** Call it about once a second. */
+  tick(): void {
+    this.#dropUnwanted();
+    this.#tab.tick();
+  }
+
+  /** The member leaves the room, which stops its replica. */
+  close(): void {
+    this.end('crashed');
+    this.#dropUnwanted();
+    if (this.#options.seat.isHeld) this.#tab.writeAtOnce(this.#options.seat);
   }
 
   /** Returns the chunk that starts at byte `first`. Reading from 0 first compresses the newest lines, to include them. */
   async read(first: number): Promise<RecordingChunk> {
-    this.#mayKeep();
-    if (first === 0)
-      for (const recording of this.#incarnations) await this.#pack(recording, Infinity);
-    const pieces = this.#incarnations.flatMap(({ packed }) => packed);
+    const { seat, code } = this.#options;
+    const { loaded, droppedBytes } = this.#tab.ofSeat(seat);
+    await loaded;
+    this.#endIfStopped();
+    if (first === 0) await this.#tab.pack(this.#recordings);
+    this.#dropUnwanted();
     const bytes = new Uint8Array(recordingChunkBytesMax);
-    const from = Math.max(first, this.#dropped);
-    let at = this.#dropped;
+    let at = droppedBytes.get(code) ?? 0;
+    const from = Math.max(first, at);
     let end = from;
-    for (const piece of pieces) {
+    for (const { bytes: piece } of this.#recordings.flatMap(({ pieces }) => pieces)) {
       const wanted = piece.subarray(
         Math.max(0, end - at),
         Math.max(0, from + recordingChunkBytesMax - at),
@@ -135,46 +115,25 @@ export class RecordingStore {
     return { first: from, total: at, bytes: bytes.subarray(0, end - from) };
   }
 
-  /** Drops everything if the room is not recorded. */
-  #mayKeep(): boolean {
-    const isRecorded = this.#isRecorded();
-    while (!isRecorded && this.#incarnations.length > 0) this.#drop();
-    return isRecorded;
+  get #recordings(): readonly Recording[] {
+    const { seat, code } = this.#options;
+    return this.#tab.ofSeat(seat).recordings.filter(({ origin }) => origin.room === code);
   }
 
-  #makeRoom(newest: IncarnationRecording): boolean {
-    const size = (): number =>
-      this.#incarnations.reduce(
-        (sum, { packed, plain }) => sum + sizeOf(packed) + sizeOf(plain),
-        0,
-      );
-    const isFull = (): boolean =>
-      size() > recordedBytesMax ||
-      this.#incarnations.reduce((sum, recording) => sum + recording.characters, 0) >
-        inputBudgets.recording.charactersMax;
-    while (isFull() && this.#incarnations[0] !== newest) this.#drop();
-    if (!isFull()) return true;
-    this.end('full');
-    return false;
+  #endIfStopped(): void {
+    if (this.#options.order()?.recorded === false) this.#newest?.end('stopped');
   }
 
-  #drop(): void {
-    this.#dropped += sizeOf(this.#incarnations.shift()?.packed ?? []);
-  }
-
-  /** Compresses about `bytesMax` of a recording's oldest text. Only one compression runs at a time. */
-  #pack(recording: IncarnationRecording, bytesMax: number): Promise<void> {
-    collect(recording);
-    this.#packing = this.#packing.then(async () => {
-      let bytes = 0;
-      const some = recording.plain.findIndex(({ length }) => (bytes += length) >= bytesMax);
-      // Take a copy, because more lines may arrive while these are being compressed.
-      const text = recording.plain.slice(0, some < 0 ? undefined : some + 1);
-      if (text.length === 0) return;
-      const packed = await gzip(text.map((piece) => encoder.encode(piece)));
-      recording.plain = recording.plain.slice(text.length);
-      recording.packed.push(packed);
-    });
-    return this.#packing;
+  /** Drops what a facilitator has deleted, also in the seat's earlier groups, and what a saved run could not hold. */
+  #dropUnwanted(): void {
+    const { seat } = this.#options;
+    const order = this.#options.order();
+    if (!order || !seat.isHeld) return;
+    const deleted = this.#tab
+      .ofSeat(seat)
+      .recordings.filter(({ origin }) => deletesRun(order, origin.deletions));
+    for (const recording of deleted) this.#tab.drop(seat, recording);
+    for (const recording of this.#recordings.slice(0, -inputBudgets.recording.incarnationsMax))
+      this.#tab.drop(seat, recording);
   }
 }

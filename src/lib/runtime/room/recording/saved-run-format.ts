@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { storeSnapshotSchema } from '#protocols/shared/contract/service/state-machine.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
@@ -33,6 +34,10 @@ const whyMissing = {
   unasked: 'is missing: only a facilitator can save it',
   hidden: 'is left out, in whole or in part: it has a name or a value that is hidden',
   late: 'is incomplete: it took too long',
+  stopped: 'is incomplete: recording was stopped',
+  full: 'is incomplete: the tab had no more space for it',
+  dropped: 'is incomplete: the tab has not kept every start of its replica',
+  lost: 'is incomplete: the tab was closed before it had stored the last steps',
   invalid:
     'is missing or incomplete: the tab sent lines that are invalid, too large or not its own',
 } as const;
@@ -43,10 +48,18 @@ const missingSchema = v.strictObject({
   why: v.picklist(Object.keys(whyMissing) as (keyof typeof whyMissing)[]),
 });
 
-export const describeMissingRecording = ({
-  name,
-  why,
-}: v.InferOutput<typeof missingSchema>): string => `The recording of ${name} ${whyMissing[why]}.`;
+type MissingRecording = v.InferOutput<typeof missingSchema>;
+
+export const describeMissingRecording = ({ name, why }: Omit<MissingRecording, 'member'>): string =>
+  `The recording of ${name} ${whyMissing[why]}.`;
+
+/** One sentence for each reason in `missing`. */
+export function describeMissingRecordings(missing: readonly MissingRecording[]): string[] {
+  return [...new Set(missing.map(({ why }) => why))].map((why) => {
+    const names = missing.filter((one) => one.why === why).map(({ name }) => name);
+    return describeMissingRecording({ name: joinNames(names), why });
+  });
+}
 
 /** A list whose length is checked before its items are. */
 export const listOf = <T>(item: v.GenericSchema<unknown, T>, lengthMax: number) =>
@@ -73,7 +86,7 @@ const runSchema = v.object({
   /** Whether names and values were left out. Then cores compute other digests, so the run cannot be replayed. */
   anonymous: v.boolean(),
   /**
-   * The members whose recordings are missing or incomplete: seats of the last epoch, and other members whose answers
+   * The members whose recordings are missing or incomplete: seats of any epoch, and other members whose answers
    * were truncated.
    */
   missing: listOf(missingSchema, inputBudgets.run.membersMax),
@@ -111,7 +124,7 @@ export function describeRecordGaps({
     gaps.reduce((sum, [from, to]) => sum + Math.max(0, to - from), 0) / 1_000,
   );
   const places = gaps.length === 1 ? 'a gap' : `${gaps.length} gaps`;
-  const ofGaps = `The record has ${places} of ${seconds} s in all, while its tab was closed or could not write.`;
+  const ofGaps = `The record has ${places} of ${seconds} s in all, while its tab was closed, could not write, or did not record.`;
   return [...omitted.map((what) => whatOmitted[what]), ...(gaps.length > 0 ? [ofGaps] : [])];
 }
 
@@ -137,11 +150,12 @@ export type IncarnationHeader = v.InferOutput<typeof incarnationSchema>;
 
 /**
  * Why a recording ends. `crashed`: the replica crashed, was restarted, or stopped by itself. `over`: its epoch was
- * over. `full`: there was no more space. An incarnation without an end was still going on when the run was saved.
+ * over. `full`: there was no more space. `stopped`: a facilitator stopped recording. `lost`: its tab ended before it had
+ * stored the rest. An incarnation without an end was still going on when the run was saved.
  */
 const endSchema = v.strictObject({
   type: v.literal('end'),
-  why: v.picklist(['crashed', 'over', 'full']),
+  why: v.picklist(['crashed', 'over', 'full', 'stopped', 'lost']),
 });
 export type RecordingEndReason = v.InferOutput<typeof endSchema>['why'];
 

@@ -20,6 +20,8 @@ export interface SaveRunProgress {
   /** How many of the `all` tabs are done; while the record is written, its share of 1. */
   readonly done: number;
   readonly all: number;
+  /** The names of the members whose answers are still awaited. */
+  readonly awaited?: readonly string[];
 }
 
 export interface SaveRunOptions {
@@ -39,6 +41,8 @@ export interface ExportedRecord {
   readonly omitted: ReadonlySet<SavedRunHeader['omitted'][number]>;
   /** The members whose names a player needs. */
   readonly members: ReadonlySet<MemberId>;
+  /** The incarnations of each replica whose steps the record has. */
+  readonly incarnations: ReadonlyMap<MemberId, ReadonlySet<number>>;
   /** Whether a line of a recording has something that the facilitator has hidden. */
   hides(line: SavedRunLine): boolean;
 }
@@ -66,7 +70,7 @@ export async function buildSavedRun(
   const nameOf = (id: MemberId): string => session.moderation.names.get(id) ?? numbered(id);
   const anonymizer = options.anonymous ? new Anonymizer(numbered) : null;
 
-  const answers = await answersTo(session, options);
+  const answers = await answersTo(session, nameOf, options);
   const events = await packRecord(record, anonymizer, options);
   const sanitizer = new RecordingSanitizer({
     current: () => session.run?.genesis ?? null,
@@ -75,17 +79,17 @@ export async function buildSavedRun(
     signal,
   });
   const chunks: Bytes[] = [];
-  const whys = new Map<MemberId, Why | null>(
-    seats.map((id) => [id, session.trustedFacilitators.includes(session.id) ? 'left' : 'unasked']),
-  );
+  const expected = new Set([...seats, ...record.incarnations.keys()]);
+  const withoutAnswer = session.trustedFacilitators.includes(session.id) ? 'left' : 'unasked';
+  const whys = new Map<MemberId, Why | null>([...expected].map((id) => [id, withoutAnswer]));
   for (const [i, [id, answer]] of answers.entries()) {
     onProgress({ step: 'checking', done: i, all: answers.length });
     const sender = { id, name: nameOf(id), isSelf: id === session.id };
     const sanitized = await sanitizer.file(sender, answer.packed);
     for (const piece of sanitized.packed) chunks.push(piece);
-    const why = whyMissing(answer, sanitized);
+    const why = whyMissing(answer, sanitized, record.incarnations.get(id));
     // Do not report an empty answer from a watcher as missing: only seats are expected to have a recording.
-    if (seats.includes(id) || answer.packed.byteLength > 0) whys.set(id, why);
+    if (expected.has(id) || answer.packed.byteLength > 0) whys.set(id, why);
   }
 
   const missing = [...whys].flatMap(([member, why]) =>
@@ -97,11 +101,13 @@ export async function buildSavedRun(
     room: anonymizer ? '' : session.code,
     savedAt: session.clock.wallClock(),
     anonymous: options.anonymous,
-    missing: missing.map(({ member, name, why }) =>
-      anonymizer
-        ? { member: anonymizer.idOf(member), name: numbered(member), why }
-        : { member, name, why },
-    ),
+    missing: missing
+      .slice(0, inputBudgets.run.membersMax)
+      .map(({ member, name, why }) =>
+        anonymizer
+          ? { member: anonymizer.idOf(member), name: numbered(member), why }
+          : { member, name, why },
+      ),
     names: [...record.members].flatMap((id) => {
       const name = anonymizer ? numbered(id) : session.moderation.names.get(id);
       return name ? [[anonymizer?.idOf(id) ?? id, name] as const] : [];
@@ -135,6 +141,7 @@ async function packRecord(
  */
 async function answersTo(
   { recordings, members, id: self, trustedFacilitators }: ScreenSession,
+  nameOf: (id: MemberId) => string,
   { onProgress, signal, hurry }: SaveRunOptions,
 ): Promise<readonly (readonly [MemberId, ReceivedRecordings])[]> {
   const others = trustedFacilitators.includes(self)
@@ -143,29 +150,40 @@ async function answersTo(
   const waiting = new AbortController();
   for (const one of [signal, hurry]) one?.addEventListener('abort', () => waiting.abort());
   if (hurry?.aborted) waiting.abort();
-  let done = 0;
+  const pending = new Set([self, ...others.map(({ id }) => id)]);
+  const all = pending.size;
   let bytes = 0;
-  const reportProgress = (): void =>
-    onProgress({ step: 'asking', done: ++done, all: others.length + 1 });
+  const reportAnswerOf = (member: MemberId): void => {
+    pending.delete(member);
+    const awaited = [...pending].filter((id) => id !== self).map(nameOf);
+    if (!signal.aborted) onProgress({ step: 'asking', done: all - pending.size, all, awaited });
+  };
   const hasSpaceFor = (more: number): boolean => (bytes += more) <= inputBudgets.run.bytesMax;
   const asked = others.map(async ({ id }) => {
     const answer = await recordings.of(id, { signal: waiting.signal, hasSpaceFor });
-    if (!signal.aborted) reportProgress();
+    reportAnswerOf(id);
     return [id, answer] as const;
   });
   const own = { packed: await recordings.own(), isWhole: true };
   hasSpaceFor(own.packed.byteLength);
-  reportProgress();
+  reportAnswerOf(self);
   const answers = await Promise.all(asked);
   signal.throwIfAborted();
   return [[self, own], ...answers.sort(([, a], [, b]) => a.packed.length - b.packed.length)];
 }
 
+/** @param seen the member's incarnations that the saver's record has */
 function whyMissing(
   { packed, isWhole }: ReceivedRecordings,
-  { end }: SanitizedRecording,
+  { end, incarnations }: SanitizedRecording,
+  seen: ReadonlySet<number> = new Set(),
 ): Why | null {
   if (!isWhole) return packed.byteLength === 0 ? 'silent' : 'late';
   if (packed.byteLength === 0) return 'unrecorded';
-  return end === 'whole' ? null : end;
+  if (end !== 'whole') return end;
+  const ends = new Set(incarnations.values());
+  if (ends.has('stopped')) return 'stopped';
+  if (ends.has('full')) return 'full';
+  if ([...seen].some((incarnation) => !incarnations.has(incarnation))) return 'dropped';
+  return ends.has('lost') ? 'lost' : null;
 }

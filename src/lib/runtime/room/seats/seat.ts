@@ -28,6 +28,8 @@ export class Seat {
   #facts: SeatMetadata;
   /** Why the seat was lost; `null` while this tab holds it. */
   #lost: string | null = null;
+  #isHeld = true;
+  readonly #refusalListeners = new Set<() => void>();
   #listeners: ((why: string) => void)[] = [];
 
   private constructor(held: {
@@ -48,6 +50,7 @@ export class Seat {
       publicKey: hexToBytes(facts.publicKey),
       secretKey: hexToBytes(facts.secretKey),
     };
+    this.#records.onRefusal = () => this.#refusalListeners.forEach((listener) => listener());
     this.#claim.onLost(() => this.lose('Another tab holds this seat: it was there first.'));
   }
 
@@ -88,6 +91,11 @@ export class Seat {
     return this.#facts.pageIncarnation;
   }
 
+  /** `false` once this tab has released or lost the seat. */
+  get isHeld(): boolean {
+    return this.#isHeld;
+  }
+
   rename(name: string): Promise<SeatUpdateOutcome> {
     return this.#update((facts) => ({ ...facts, name }));
   }
@@ -123,6 +131,17 @@ export class Seat {
     return this.#records.put(key, value);
   }
 
+  /** Whether a reload would lose values of {@link put}, because the browser has refused them. They are tried again. */
+  get hasRefusedRecords(): boolean {
+    return this.#records.hasRefusedRecords;
+  }
+
+  /** Calls `listener` when {@link hasRefusedRecords} may have changed. Returns a function that stops this. */
+  onRefusal(listener: () => void): () => void {
+    this.#refusalListeners.add(listener);
+    return () => this.#refusalListeners.delete(listener);
+  }
+
   /** Calls `listener` once the seat is forgotten, cleared or claimed elsewhere. The replica must then stop. */
   onGone(listener: (why: string) => void): void {
     if (this.#lost === null) this.#listeners.push(listener);
@@ -131,6 +150,7 @@ export class Seat {
 
   /** Releases the seat, so that another tab can take it. */
   close(): void {
+    this.#isHeld = false;
     this.#listeners = [];
     this.#records.close();
     this.#claim.release();

@@ -5,6 +5,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
+import { deleteAllRecordings, deleteRecordings } from '#runtime/tab/storage/recording-db.ts';
 import { deleteSeatDb, type OpenDbFailure } from '#runtime/tab/storage/seat-db.ts';
 import {
   addToSeatIndex,
@@ -169,22 +170,26 @@ export async function seatVersionProblem(platform: PagePlatform): Promise<string
   return '';
 }
 
-/** Deletes key and log of one seat. Tabs that hold it close its disk, and learn of it by {@link Seat.onGone}. */
+/** Deletes key, log and recordings of one seat. Tabs that hold it close its disk, and learn of it by {@link Seat.onGone}. */
 export async function forgetSeat(platform: PagePlatform, id: MemberId): Promise<PersistOutcome> {
   const outcome = await deleteSeatDb(platform, id);
   if (!outcome.ok) return outcome;
   removeFromSeatIndex(platform, id);
   dropSeatOfTab(platform, id);
+  const { tabStorage } = platform;
+  for (const key of tabStorage.keys()) if (key.includes(id)) tabStorage.drop(key);
+  await deleteRecordings(platform, id);
   return outcome;
 }
 
-/** Deletes every key and log of this browser. `left`: seats that a tab did not release. */
+/** Deletes every key, log and recording of this browser. `left`: seats that a tab did not release. */
 export async function forgetAllSeats(
   platform: PagePlatform,
 ): Promise<{ deleted: number; left: MemberId[] }> {
   const ids = await listAllSeatIds(platform);
   const outcomes = await Promise.all(ids.map((id) => forgetSeat(platform, id)));
   const left = ids.filter((_, position) => !outcomes[position]?.ok);
+  await deleteAllRecordings(platform);
   return { deleted: ids.length - left.length, left };
 }
 

@@ -13,6 +13,12 @@ const writeMs = 1_000;
 
 type StatementListeners = Pick<EvidencePool, 'signed' | 'accepted'>;
 
+interface StatementStoreOptions {
+  readonly rules: Accountability;
+  /** Called when the disk begins to refuse the statements, and when it takes them again. */
+  readonly onRefusal: (isRefused: boolean) => void;
+}
+
 /**
  * Gives `pool` the statements that earlier incarnations of its replica signed or received in `epoch`, and stores new
  * ones for the next incarnation, except unverified ones.
@@ -21,12 +27,18 @@ export function persistStatements(
   platform: Platform,
   pool: EvidencePool,
   { self, epoch }: { readonly self: ReplicaId; readonly epoch: EpochConfig },
-  rules: Accountability,
+  { rules, onRefusal }: StatementStoreOptions,
 ): StatementListeners {
   const store = new StatementStore(platform, self, epoch.cluster, rules.statement);
+  let wasStored = true;
+  const flush = async (): Promise<void> => {
+    const isStored = await store.flush();
+    if (isStored !== wasStored) onRefusal(!isStored);
+    wasStored = isStored;
+  };
   void store.load().then((statements) => {
     pool.restore(statements);
-    repeatOnClock(platform.clock, writeMs, () => void store.flush());
+    repeatOnClock(platform.clock, writeMs, () => void flush());
   });
   return {
     signed: (statement: Signed) => {

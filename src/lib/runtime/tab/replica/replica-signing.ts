@@ -29,6 +29,7 @@ export async function createReplicaSigning(
   const verifier = await verifierForEpoch(epoch, platform);
   const signer = await signerForEpoch({ ...boot, verifier }, platform);
   const found = (evidence: Evidence): void => post({ type: 'evidence', evidence });
+  const onRefusal = (isRefused: boolean): void => post({ type: 'statementsRefused', isRefused });
   const pool = rules && new EvidencePool(rules, { self, epoch, verifier, found });
   return {
     verifier,
@@ -39,7 +40,7 @@ export async function createReplicaSigning(
       new RecentContents(rules.contents, epoch.voters, (content) =>
         post({ type: 'content', content }),
       ),
-    listeners: rules && pool && persistStatements(platform, pool, boot, rules),
+    listeners: rules && pool && persistStatements(platform, pool, boot, { rules, onRefusal }),
     sybilSigner: (key: number) => sybilSignerForEpoch(key, epoch, platform),
     answer: createKeyJobRunner(verifier, (share) => void pool?.shareRefused(share)),
   };

@@ -17,7 +17,7 @@ import { compactJournalIfLong, readJournal, writeJournal } from './journal-store
 import { journalBodiesOf, createJournalRecord } from './journal.ts';
 import { describeStorageError, errorNameOf } from './seat-db.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { isConnectionLostError, SeatConnection } from './seat-connection.ts';
+import { SeatConnection } from './seat-connection.ts';
 
 interface PendingWrite {
   readonly writes: readonly Write[];
@@ -131,12 +131,11 @@ export class SeatDisk implements Storage {
         // writes.
         return fail(errorNameOf(problem.error) === 'ConstraintError' ? firstError : problem.error);
       }
-      if (!isConnectionLostError(problem.error)) return fail(problem.error);
-      // Retry on a new connection. The records keep their numbers, so none is stored twice.
+      // The records keep their numbers in the second attempt, so none is stored twice.
       void state.connection
-        .reopen()
-        .then((isOpen) =>
-          isOpen ? this.#write(state, batch, problem.error) : fail(problem.error),
+        .recoverFrom(problem.error)
+        .then((mayRetry) =>
+          mayRetry ? this.#write(state, batch, problem.error) : fail(problem.error),
         );
     });
   }

@@ -4,8 +4,11 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
+import { deleteAllRecordings } from './recording-db.ts';
 import {
+  diskFullText,
   errorNameOf,
+  isDiskFullError,
   openSeatDb,
   type OpenDbFailure,
   type OpenDbOutcome,
@@ -22,11 +25,8 @@ export type SeatConnectionOutcome =
  */
 const lostConnectionErrors = ['InvalidStateError', 'UnknownError', 'AbortError'];
 
-/** Whether a new connection may help against `error`. */
-export const isConnectionLostError = (error: unknown): boolean =>
-  lostConnectionErrors.includes(errorNameOf(error));
-
 export class SeatConnection {
+  readonly #platform: Platform;
   #db: SeatDb;
   readonly #open: () => Promise<OpenDbOutcome>;
   readonly #gone: (why: string) => void;
@@ -34,7 +34,13 @@ export class SeatConnection {
   #isOver = false;
   #reopening: Promise<boolean> | null = null;
 
-  private constructor(db: SeatDb, open: () => Promise<OpenDbOutcome>, gone: (why: string) => void) {
+  private constructor(
+    platform: Platform,
+    db: SeatDb,
+    open: () => Promise<OpenDbOutcome>,
+    gone: (why: string) => void,
+  ) {
+    this.#platform = platform;
     this.#db = db;
     this.#open = open;
     this.#gone = gone;
@@ -52,10 +58,14 @@ export class SeatConnection {
       connection?.close();
       gone(why);
     };
-    const opened = await openSeatDb(platform, member, purpose, end);
+    let opened = await openSeatDb(platform, member, purpose, end);
+    if (!opened.ok && opened.error === diskFullText) {
+      await deleteAllRecordings(platform);
+      opened = await openSeatDb(platform, member, purpose, end);
+    }
     if (!opened.ok) return opened;
     const again = () => openSeatDb(platform, member, 'existing', end);
-    connection = new SeatConnection(opened.db, again, end);
+    connection = new SeatConnection(platform, opened.db, again, end);
     return { ok: true, connection };
   }
 
@@ -64,20 +74,28 @@ export class SeatConnection {
   }
 
   /**
-   * Runs `work`, and retries once on a new connection if this one is lost. `work` must be idempotent, because the first
+   * Runs `work`, and retries once if {@link recoverFrom} helps. `work` must be idempotent, because the first
    * attempt may have committed.
    */
   async use<T>(work: (db: SeatDb) => Promise<T>): Promise<T> {
     try {
       return await work(this.#db);
     } catch (error) {
-      if (!isConnectionLostError(error) || !(await this.reopen())) throw error;
+      if (!(await this.recoverFrom(error))) throw error;
       return work(this.#db);
     }
   }
 
-  /** Reconnects, and resolves to whether that succeeded. If not, the database counts as gone. Concurrent calls share one attempt. */
-  reopen(): Promise<boolean> {
+  /**
+   * Resolves to whether a transaction that failed with `error` is worth another try. On a full disk the recordings give
+   * way. A lost connection opens again, in one attempt for concurrent calls. If that fails, the database counts as gone.
+   */
+  async recoverFrom(error: unknown): Promise<boolean> {
+    if (isDiskFullError(error)) {
+      await deleteAllRecordings(this.#platform);
+      return !this.#isOver;
+    }
+    if (!lostConnectionErrors.includes(errorNameOf(error))) return false;
     return (this.#reopening ??= this.#reopen().finally(() => (this.#reopening = null)));
   }
 

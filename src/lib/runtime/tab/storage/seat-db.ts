@@ -42,7 +42,7 @@ const namePrefix = 'synod-seat-';
  */
 export const openMsMax = 30_000;
 /** Milliseconds that other tabs have to close the database when it is being deleted. */
-const deleteMsMax = 2_000;
+export const deleteMsMax = 2_000;
 
 const nameOf = (member: MemberId): string => namePrefix + member;
 
@@ -127,11 +127,16 @@ export async function listSeatDatabases(platform: Platform): Promise<MemberId[] 
 export const errorNameOf = (error: unknown): string =>
   error instanceof Error || error instanceof DOMException ? error.name : '';
 
+export const isDiskFullError = (error: unknown): boolean =>
+  errorNameOf(error) === 'QuotaExceededError';
+
+export const diskFullText =
+  'The disk of this browser is full: free some space, then restart the replica.';
+
 /** Explains an error to a person, with the browser's own message if that may help. */
 export function describeStorageError(error: unknown): string {
+  if (isDiskFullError(error)) return diskFullText;
   switch (errorNameOf(error)) {
-    case 'QuotaExceededError':
-      return 'The disk of this browser is full: free some space, then restart the replica.';
     case 'ConstraintError':
       return 'Another replica writes to this disk: close the other one.';
     case 'InvalidStateError':

@@ -1,14 +1,15 @@
 /**
  * The page's access to the `identity` store of a seat's database. One record holds the seat's metadata, so that its fields
  * change together. Beside it are small records of the room, such as the genesis chain. Every write is strict: once
- * acknowledged, it survives a crash of the machine.
+ * acknowledged, it survives a crash of the machine. A record that the browser refuses stays in memory, and is tried again.
  */
 import * as v from 'valibot';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
 import { describeStorageError, type OpenDbFailure, type SeatDb } from './seat-db.ts';
-import type { Platform } from '#runtime/platform/platform.ts';
+import { delay } from '#runtime/platform/clock.ts';
+import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { SeatConnection } from './seat-connection.ts';
 
 const counter = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -51,27 +52,50 @@ const metadataKey = 'seat';
 const recordKey = (key: string): string => `record/${key}`;
 const strict = { durability: 'strict' } as const;
 
+/** How long a refused record waits for its next try, in ms. */
+const retryMs = 3_000;
+const supersededText = 'Another tab has used this seat meanwhile.';
+
 export class SeatRecords {
+  /** Called when {@link hasRefusedRecords} may have changed. */
+  onRefusal: () => void = () => undefined;
+  readonly #platform: PagePlatform;
+  readonly #gone: (why: string) => void;
+  /** The newest value of each record whose write has not succeeded yet. */
+  readonly #unwritten = new Map<string, { readonly value: Json }>();
+  /** The keys of those that the browser has refused, in the order of their next tries. */
+  readonly #refused = new Set<string>();
+  #isRetrying = false;
+  #isClosed = false;
+  /** The `pageIncarnation` that this page has stored; `null` if it has not taken the seat. */
+  #pageIncarnation: number | null = null;
   readonly #connection: SeatConnection;
 
-  private constructor(connection: SeatConnection) {
+  private constructor(
+    platform: PagePlatform,
+    connection: SeatConnection,
+    gone: (why: string) => void = () => undefined,
+  ) {
+    this.#platform = platform;
+    this.#gone = gone;
     this.#connection = connection;
   }
 
   /** Creates the database of a new seat. A seat with that id must not exist. */
   static async create(
-    platform: Platform,
+    platform: PagePlatform,
     facts: SeatMetadata,
     gone?: (why: string) => void,
   ): Promise<SeatRecordsOutcome> {
     const opened = await SeatConnection.open(platform, facts.id, 'create', gone);
     if (!opened.ok) return opened;
-    const records = new SeatRecords(opened.connection);
+    const records = new SeatRecords(platform, opened.connection, gone);
     try {
       await opened.connection.use(async (db) => {
         const transaction = db.transaction('identity', 'readwrite', strict);
         await Promise.all([transaction.store.add(facts, metadataKey), transaction.done]);
       });
+      records.#pageIncarnation = facts.pageIncarnation;
       return { ok: true, records, facts };
     } catch (error) {
       records.close();
@@ -81,13 +105,13 @@ export class SeatRecords {
 
   /** @param gone called once if the database is deleted or cleared while open here. */
   static async open(
-    platform: Platform,
+    platform: PagePlatform,
     member: MemberId,
     gone?: (why: string) => void,
   ): Promise<SeatRecordsOutcome> {
     const opened = await SeatConnection.open(platform, member, 'existing', gone);
     if (!opened.ok) return opened;
-    const records = new SeatRecords(opened.connection);
+    const records = new SeatRecords(platform, opened.connection, gone);
     try {
       const record = await opened.connection.use((db) => db.get('identity', metadataKey));
       const facts = metadataOf(member, record);
@@ -106,26 +130,76 @@ export class SeatRecords {
       const transaction = db.transaction('identity', 'readwrite', strict);
       const parsed = v.safeParse(metadataSchema, await transaction.store.get(metadataKey));
       if (!parsed.success) return { ok: false, error: 'The key of this replica cannot be read.' };
+      if (this.#isSuperseded(parsed.output)) return this.#giveUp();
       const facts = change(parsed.output);
       await Promise.all([transaction.store.put(facts, metadataKey), transaction.done]);
+      this.#pageIncarnation = facts.pageIncarnation;
       return { ok: true, facts };
     });
   }
 
   get(key: string): Promise<SeatRecordReadOutcome> {
+    const unwritten = this.#unwritten.get(key);
+    if (unwritten) return Promise.resolve({ ok: true, value: structuredClone(unwritten.value) });
     return this.#use(
       async (db) => ({ ok: true, value: await db.get('identity', recordKey(key)) }) as const,
     );
   }
 
   put(key: string, value: Json): Promise<PersistOutcome> {
-    return this.#use(async (db) => {
+    this.#unwritten.set(key, { value });
+    return this.#write(key);
+  }
+
+  /** Whether a reload would lose records, because the browser has refused them. */
+  get hasRefusedRecords(): boolean {
+    return this.#refused.size > 0;
+  }
+
+  /** Each attempt writes the newest value, so that a repeated one cannot undo a later {@link put}. */
+  async #write(key: string): Promise<PersistOutcome> {
+    const outcome = await this.#use(async (db): Promise<PersistOutcome> => {
+      const newest = this.#unwritten.get(key);
+      if (!newest) return { ok: true };
       const transaction = db.transaction('identity', 'readwrite', strict);
-      const written = transaction.store.put(value, recordKey(key));
-      transaction.commit();
-      await Promise.all([written, transaction.done]);
-      return { ok: true } as const;
+      const write = async (): Promise<PersistOutcome> => {
+        // With Web Locks no second tab gets the seat, so the write need not wait for this answer.
+        const facts = this.#platform.locks() ? null : await transaction.store.get(metadataKey);
+        if (v.is(metadataSchema, facts) && this.#isSuperseded(facts)) return this.#giveUp();
+        const written = transaction.store.put(newest.value, recordKey(key));
+        transaction.commit();
+        await written;
+        return { ok: true };
+      };
+      const [result] = await Promise.all([write(), transaction.done]);
+      if (result.ok && this.#unwritten.get(key) === newest) this.#unwritten.delete(key);
+      return result;
     });
+    const wasRefused = this.#refused.delete(key);
+    const isRefused = !outcome.ok && this.#unwritten.has(key) && !this.#isClosed;
+    if (isRefused) this.#refused.add(key);
+    if (isRefused !== wasRefused) this.onRefusal();
+    if (isRefused && !this.#isRetrying) void this.#retryRefused();
+    return outcome;
+  }
+
+  async #retryRefused(): Promise<void> {
+    this.#isRetrying = true;
+    while (this.#refused.size > 0 && !this.#isClosed) {
+      await delay(this.#platform.clock, retryMs);
+      for (const key of this.#refused) if (!(await this.#write(key)).ok) break;
+    }
+    this.#isRetrying = false;
+  }
+
+  /** Without Web Locks, another tab can take the seat of a frozen one. What the frozen one has in memory is then stale. */
+  #isSuperseded({ pageIncarnation }: SeatMetadata): boolean {
+    return this.#pageIncarnation !== null && pageIncarnation !== this.#pageIncarnation;
+  }
+
+  #giveUp(): { readonly ok: false; readonly error: string } {
+    this.#gone(supersededText);
+    return { ok: false, error: supersededText };
   }
 
   #use<T>(work: (db: SeatDb) => Promise<T>): Promise<T | { ok: false; error: string }> {
@@ -135,6 +209,7 @@ export class SeatRecords {
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#connection.close();
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Stores the signed statements that a replica has seen, on the disk of its seat. So a crash loses at most the last
- * second. The protocol does not depend on them. So writes are relaxed and failures are ignored. Statements that are
+ * second. The protocol does not depend on them. So writes are relaxed, and a failure stops nothing. Statements that are
  * read back are checked like those of other replicas.
  */
 import * as v from 'valibot';
@@ -81,10 +81,11 @@ export class StatementStore {
     this.#pending.set(signature, statement);
   };
 
-  /** Writes the new statements. Resolves when this is done or has failed. */
-  async flush(): Promise<void> {
+  /** Writes the new statements. Resolves to `false` if the disk has refused them. They then wait for the next call. */
+  async flush(): Promise<boolean> {
     const connection = this.#connection;
-    if (!connection || this.#pending.size === 0) return;
+    if (this.#pending.size === 0) return true;
+    if (!connection) return false;
     const pending = [...this.#pending.values()];
     this.#written = new Set(this.#pending.keys());
     this.#pending.clear();
@@ -98,8 +99,15 @@ export class StatementStore {
         transaction.commit();
         await Promise.all([put, transaction.done]);
       });
+      return true;
     } catch {
-      // Ignored: a full disk stops the replica elsewhere. Here, it only means missing statements after a crash.
+      const newer = [...this.#pending.values()];
+      this.#pending.clear();
+      this.#written = new Set();
+      for (const statement of [...pending, ...newer]) this.add(statement);
+      // Each further number would replace another of the stored records.
+      if (this.#next === number + 1) this.#next = number;
+      return false;
     }
   }
 

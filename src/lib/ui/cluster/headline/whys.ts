@@ -24,7 +24,7 @@ export const whys = {
   },
   unrecorded: {
     lesson: 'dead-or-slow',
-    text: 'An older saved run has the messages of its replicas, but not their roles and logs. Synod computes those by running the replicas again. That needs their recordings, and code that still acts as it did then.',
+    text: 'Synod computes the roles and logs of an older saved run, or of one that is carried on, by running the replicas again. That needs their recordings, and code that still acts as it did then.',
   },
   silence: {
     lesson: 'dead-or-slow',

@@ -7,6 +7,7 @@ import { switchesForSeats } from '#protocols/shared/contract/switches.ts';
 import { localPaceOf, type PaceChoice, type RoomPace } from '#protocols/shared/contract/timing.ts';
 import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import { isRunKept } from '#runtime/room/recording/recording-order.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { WritingBlocker, WritingState } from '#runtime/room/writing/room-writer.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
@@ -78,6 +79,8 @@ export interface RoomHeader {
   /** The partition that a facilitator has set, or `null`. It does not include links that members cut themselves. */
   readonly partition: PartitionSides | null;
   readonly recorded: boolean;
+  /** Whether the tabs keep a run, also if recording has stopped. */
+  readonly isRunKept: boolean;
   /** Whether messages are relayed, because the room has too many members for a full mesh of direct links. */
   readonly relayed: boolean;
   /** The number of voters. `alive` of them are reachable, as far as this screen knows, and `quorum` are needed. */
@@ -150,7 +153,8 @@ export function roomHeaderOf(
     writingBlocker: session.writer.blocker,
     isWriteWaiting: session.writer.isWaiting,
     partition: roomConfig?.partition ?? null,
-    recorded: roomConfig?.recorded ?? true,
+    recorded: session.recordings.order?.recorded ?? true,
+    isRunKept: isRunKept(session.recordings.order),
     relayed: roomConfig?.relayed ?? false,
     ...quorumCountsOf(seats, protocol.quorum(voters.length, switches)),
     signaling,

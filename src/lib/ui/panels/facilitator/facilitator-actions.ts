@@ -74,6 +74,8 @@ export interface FacilitatorActions
   allowHallWrites(allowed: boolean): Promise<void>;
   /** Turns the recording of the room on or off. */
   record(recorded: boolean): Promise<void>;
+  /** Makes all tabs delete what they have recorded. */
+  deleteRun(): Promise<void>;
   remove(member: MemberId): Promise<void>;
   /** Starts `more` additional bots in this tab. */
   addBots(more: number): Promise<void>;
@@ -167,6 +169,7 @@ export function facilitatorActionsOf(
     keepWriting: (isOn) => beforeStart(facilitator.keepWriting(isOn)),
     allowHallWrites: (allowed) => facilitator.allowHallWrites(allowed),
     record: (recorded) => facilitator.record(recorded),
+    deleteRun: () => facilitator.deleteRun(),
     delegate: (member) => facilitator.delegate(member),
     withdraw: (deputy) => facilitator.withdraw(deputy),
     offerPairing: () => pairing.offer(),

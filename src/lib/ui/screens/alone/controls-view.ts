@@ -17,6 +17,12 @@ const wiped = {
   forGood: true,
 } as const;
 
+const unrecorded = {
+  condition: 'halted',
+  why: 'The saved run has no recording of it at this moment, so it takes no part here.',
+  forGood: true,
+} as const;
+
 /**
  * Builds the view of the controls for the replica `context.self`.
  * @param menu the protocol's lies; without it, active lies have no descriptions
@@ -51,7 +57,7 @@ export function simulatedControlsView(
     ...outageOf(seats, { self, summary }, context.genesis),
     quorum: protocol.quorum(voters.length, switches),
     peers: seats.map(({ id }) => id).filter((id) => id !== self),
-    machine: condition === 'wiped' ? wiped : { condition },
+    machine: condition === 'wiped' ? wiped : condition === 'unknown' ? unrecorded : { condition },
     assumptionBroken: summary?.assumptionBroken ?? null,
     settings: own,
     unstoredWrites: own.unstored?.writes ?? 0,

@@ -38,7 +38,8 @@ export interface ReplicaFrame extends ReplicaSettings {
   readonly id: ReplicaId;
   /** The tick of the replica's last change. `timers` are as of that tick. */
   readonly at: Ticks;
-  readonly condition: 'running' | 'paused' | 'crashed' | 'wiped';
+  /** `unknown`: the run continues a room, and has no recording of this replica. */
+  readonly condition: 'running' | 'paused' | 'crashed' | 'wiped' | 'unknown';
   /** The replica's state. While the replica is down, this is its last state before the crash. */
   readonly summary: ReplicaSummary | null;
   readonly timers: readonly RunningTimer[];
@@ -149,10 +150,12 @@ export function desksAfter(
 }
 
 export function machineConditionOf({
+  isUnrecorded,
   lost,
   isUp,
   paused,
 }: SimulatedMachine): ReplicaFrame['condition'] {
+  if (isUnrecorded) return 'unknown';
   if (lost) return 'wiped';
   if (!isUp) return 'crashed';
   return paused ? 'paused' : 'running';

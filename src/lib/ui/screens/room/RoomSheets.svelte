@@ -5,6 +5,7 @@
 <script lang="ts">
   import { parseRoomCode } from '#signaling/rules/messages.ts';
   import AddressChangeNote from '#ui/base/addresses/AddressChangeNote.svelte';
+  import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import Legend from '#ui/cluster/stage/legend/Legend.svelte';
@@ -68,6 +69,7 @@
   <Sheet title="Recording" {onClose}>
     <SaveRun
       recorded={header.recorded}
+      isRunKept={header.isRunKept}
       isFacilitator={header.facilitator}
       onSave={actions.saveRun}
     />
@@ -82,7 +84,7 @@
           <Text
             value={
               header.recorded
-                ? 'If you stop, all tabs delete what they have recorded.'
+                ? 'If you stop, the tabs keep the run until you delete it.'
                 : 'Each replica is recorded from its next start.'
             }
           />
@@ -91,6 +93,16 @@
           <Text value={header.recorded ? 'Stop recording' : 'Record again'} />
         </button>
       </div>
+      {#if header.isRunKept && !header.recorded}
+        <div class="with-button">
+          <span class="small soft">All tabs delete what they have recorded. Saved files stay.</span>
+          <ConfirmButton
+            label="Delete the run"
+            confirm="Delete it in all tabs?"
+            onConfirm={actions.deleteRun}
+          />
+        </div>
+      {/if}
     {/if}
   </Sheet>
 {:else if sheet === 'facilitators'}

@@ -9,10 +9,12 @@
   /** Says whether the room is recorded, and saves the run. A facilitator saves all recordings, others only their own. */
   interface Props {
     readonly recorded: boolean;
+    /** Whether there is a run to save, also if recording has stopped. */
+    readonly isRunKept: boolean;
     readonly isFacilitator: boolean;
     readonly onSave: (options: SaveRunOptions) => Promise<SavedRun>;
   }
-  const { recorded, isFacilitator, onSave }: Props = $props();
+  const { recorded, isRunKept, isFacilitator, onSave }: Props = $props();
 
   const draft = new SheetDraft('save-run', () => ({ anonymous: false }));
   const { anonymous } = $derived(draft.fields);
@@ -24,7 +26,10 @@
   }
 </script>
 
-{#if recorded}
+{#if recorded || isRunKept}
+  {#if !recorded}
+    <p class="small"><strong>Recording has stopped. The run up to then is kept.</strong></p>
+  {/if}
   <p class="small">
     <Text
       value="A saved run shows what this screen has shown, without what is hidden. It also has the

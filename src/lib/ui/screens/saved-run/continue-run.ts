@@ -9,6 +9,7 @@ import {
   type PastIncarnation,
   type Script,
 } from '#protocols/shared/checking/schedule.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn } from '#protocols/registry.ts';
 import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
@@ -22,6 +23,8 @@ import { readRecordingLines } from '#runtime/replay/recording-lines.ts';
 
 /** How far past the chosen moment we search for the arrival of messages in flight, in ms. */
 const flightMsMax = 5_000;
+
+const noRecordingText = 'This file has no recording of a replica at this moment.';
 
 /** An incarnation's step counts: `taken` at the chosen moment, and `soon` once the messages then in flight had arrived. */
 interface Progress {
@@ -46,7 +49,7 @@ export async function setupFromSavedRun(
   const current = begun.filter(({ incarnation }) => incarnation.head.genesis.epoch === epoch);
   const newest = new Map(current.map((one) => [one.incarnation.head.member, one]));
   const { genesis, base } = current[0]?.incarnation.head ?? {};
-  if (!genesis) throw new Error('No replica has started at this moment.');
+  if (!genesis) throw new Error(noRecordingText);
   if (!isBuiltIn(genesis.protocol)) {
     throw new Error('This cluster ran students’ files. A simulated cluster cannot carry them on.');
   }
@@ -62,17 +65,13 @@ export async function setupFromSavedRun(
   for (const [id, { incarnation }] of newest)
     if (!names.has(id)) names.set(id, incarnation.head.name);
   const ids = [...names.keys()];
-  const down = ids.flatMap((id, machine): ScriptAction | [] => {
-    const first = incarnations.find(
-      ({ head }) => head.member === id && head.genesis.epoch === epoch,
-    );
-    const known = newest.get(id);
-    // A replica whose past is not recorded counts as lost, because we cannot know what it has promised.
-    if (!known) return first && !first.isLater ? [] : { type: 'lose', machine };
-    const end = known.taken === known.incarnation.steps ? known.incarnation.end : null;
-    if (end === 'full') return { type: 'lose', machine };
-    return end === 'crashed' ? { type: 'crash', machine, write: 'kept' } : [];
-  });
+  const fates = ids.map((id) => fateOf(id, epoch, newest.get(id), { ...replayed, incarnations }));
+  const unrecorded = ids.filter((_, machine) => fates[machine] === 'unrecorded');
+  if (unrecorded.length === ids.length) throw new Error(noRecordingText);
+  for (const id of unrecorded) newest.delete(id);
+  const down = fates.flatMap((fate, machine): ScriptAction | [] =>
+    fate === 'crashed' ? { type: 'crash', machine, write: 'kept' } : [],
+  );
   const { script: plain } = clusterSetup(genesis.protocol, {
     ...genesis,
     nodes: ids.length,
@@ -81,7 +80,9 @@ export async function setupFromSavedRun(
     version: pastVersion,
     rights: epochSettingOf(genesis).rights,
     base: base ?? null,
-    lives: await pastsOf(file, ids, newest),
+    lives: (await pastsOf(file, ids, newest)).map((one) =>
+      unrecorded.includes(one.id) ? { ...one, isUnrecorded: true as const } : one,
+    ),
   };
   const newcomers = ids.length - genesis.roster.length;
   const world = { ...plain.world, names: [...names.values()], newcomers, past };
@@ -91,13 +92,44 @@ export async function setupFromSavedRun(
     world,
     steps: stepsAt(0, ...down),
   };
-  const warning =
-    'Each replica has its recorded state. All links work, and timers begin again. No checker watches this run.';
+  const absent = joinNames(unrecorded.map((id) => names.get(id) ?? ''));
+  const states =
+    unrecorded.length === 0
+      ? 'Each replica has its recorded state.'
+      : `This file has no recording of ${absent} at this moment, so only the others go on.`;
+  const warning = `${states} All links work, and timers begin again. No checker watches this run.`;
   return {
     scenario: { ...scenarioOf(script), versions: [{ title: '', bug: script.bug, stops: [] }] },
     at: 'end',
     warning,
   };
+}
+
+/**
+ * What the file says of a replica at the chosen moment.
+ * @param known its newest incarnation that has begun by then
+ */
+function fateOf(
+  member: ReplicaId,
+  epoch: number,
+  known: Progress | undefined,
+  { run, incarnations }: ReplayedRun,
+): 'running' | 'crashed' | 'unrecorded' {
+  const own = incarnations.filter(({ head }) => head.member === member);
+  if (!known) {
+    const first = own.find((one) => one.epoch === epoch);
+    return first && !first.isLater ? 'running' : 'unrecorded';
+  }
+  const { end, steps, head } = known.incarnation;
+  if (known.taken < steps) return 'running';
+  const why = run.missing.find((one) => one.member === member)?.why;
+  if (end === null) return why === 'late' || why === 'invalid' ? 'unrecorded' : 'running';
+  if (end !== 'crashed') return 'unrecorded';
+  // A start that is missing may have followed the crash.
+  const next = own[own.indexOf(known.incarnation) + 1];
+  const isWhole = why === undefined || why === 'lost';
+  const isNextKnown = next?.head.incarnation === head.incarnation + 1;
+  return isWhole || isNextKnown ? 'crashed' : 'unrecorded';
 }
 
 async function progressAt(

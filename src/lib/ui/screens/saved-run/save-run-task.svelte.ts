@@ -1,5 +1,6 @@
 /** What a screen shows while recordings are saved, and afterwards. */
-import { describeMissingRecording } from '#runtime/room/recording/saved-run-format.ts';
+import { joinNames } from '#protocols/shared/contract/display/words.ts';
+import { describeMissingRecordings } from '#runtime/room/recording/saved-run-format.ts';
 import type {
   SavedRun,
   SaveRunOptions,
@@ -9,11 +10,13 @@ import type {
 /** Resolves to `null` if the file has no run. */
 export type RunSaver = (progress: Omit<SaveRunOptions, 'anonymous'>) => Promise<SavedRun | null>;
 
-function describeProgress({ step, done, all }: SaveRunProgress): string {
+const awaitedNamesMax = 4;
+
+function describeProgress({ step, done, all, awaited = [] }: SaveRunProgress): string {
   if (step === 'writing') return `Writing the record: ${Math.floor(100 * done)} %`;
-  return step === 'asking'
-    ? `${done} of ${all} tabs have answered.`
-    : `Checking recording ${done + 1} of ${all}.`;
+  if (step === 'checking') return `Checking recording ${done + 1} of ${all}.`;
+  const isFew = awaited.length > 0 && awaited.length <= awaitedNamesMax;
+  return `${done} of ${all} tabs have answered.${isFew ? ` Waiting for ${joinNames(awaited)}.` : ''}`;
 }
 
 export class SaveRunTask {
@@ -48,12 +51,8 @@ export class SaveRunTask {
           this.isWaiting = now.step === 'asking' && now.done < now.all;
         },
       });
-      const missing = run?.missing.filter(({ why }) => why !== 'unasked') ?? [];
-      this.text = [
-        this.#saved,
-        ...(run?.gaps ?? []),
-        ...missing.map(describeMissingRecording),
-      ].join(' ');
+      const missing = describeMissingRecordings(run?.missing ?? []);
+      this.text = [this.#saved, ...(run?.gaps ?? []), ...missing].join(' ');
     } catch (error) {
       this.text = signal.aborted
         ? 'Cancelled. Nothing was saved.'

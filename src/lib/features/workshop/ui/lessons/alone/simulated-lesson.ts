@@ -310,7 +310,7 @@ export class SimulatedLesson {
 
   #stateOf(machine: number): LessonReplicaState | null {
     const own = this.timeline.last.replicas[machine];
-    if (!own?.summary) return null;
+    if (!own?.summary || own.condition === 'unknown') return null;
     return {
       epoch: this.#epoch,
       condition: own.condition,

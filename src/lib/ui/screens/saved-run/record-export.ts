@@ -24,6 +24,7 @@ export class RecordExport implements ExportedRecord {
   readonly gaps: [number, number][] = [];
   readonly omitted = new Set<SavedRunHeader['omitted'][number]>();
   readonly members = new Set<MemberId>();
+  readonly incarnations = new Map<MemberId, Set<number>>();
   readonly #record: ClusterRecord;
   readonly #moderation: Moderation;
   readonly #filter: UntrustedTextFilter;
@@ -57,6 +58,10 @@ export class RecordExport implements ExportedRecord {
         isAfterGap = false;
         lastAt = at;
         if (!this.#counts(event)) continue;
+        if (event.type === 'steps') {
+          const seen = this.incarnations.get(event.from) ?? new Set();
+          this.incarnations.set(event.from, seen.add(event.batch.incarnation));
+        }
         const shown = anonymous ? await anonymous.event(event) : this.#shown(event);
         if (shown) lines.push(recordLineOf({ at, event: shown }));
         else this.omitted.add('proofs');

@@ -6,6 +6,7 @@ import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import type { WorkshopResults } from '#features/workshop/in-room/earlier-workshops.ts';
 import { replacementNameOf } from '#features/workshop/in-room/kept-names.ts';
 import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
+import { isRunKept } from '#runtime/room/recording/recording-order.ts';
 import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
 import { csvByPerson, csvByQuestion } from './csv.ts';
@@ -45,7 +46,7 @@ export async function saveWorkshop(
   records: readonly LessonRecord[],
   progress: Omit<SaveRunOptions, 'anonymous'>,
 ): Promise<SavedRun | null> {
-  const run = room.roomConfig?.recorded ? await saveRun({ ...progress, anonymous: false }) : null;
+  const run = isRunKept(room.roomConfig) ? await saveRun({ ...progress, anonymous: false }) : null;
   const scenes = records.flatMap(({ results }) => results.flatMap(({ scene }) => scene ?? []));
   const site = location.origin + location.pathname;
   const page = workshopPageHtml(records, site, run?.file ?? null, renderScenes(scenes));

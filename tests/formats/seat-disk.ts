@@ -19,6 +19,8 @@ export interface StoredBrowser {
   readonly localStorage: Readonly<Record<string, string>>;
   /** The person's seat, and those of the tab's bots. */
   readonly disks: Readonly<Record<MemberId, DiskDump>>;
+  /** The entries of the database of recordings, with their bytes in base64. */
+  readonly recordings?: readonly (readonly [key: IDBValidKey, piece: { bytes: string }])[];
 }
 
 // Not imported, because this name must stay the same in all versions.
@@ -53,4 +55,17 @@ export async function restoreDisk(
     }
   };
   return opened(request);
+}
+
+export async function restoreRecordings(
+  factory: IDBFactory,
+  recordings: NonNullable<StoredBrowser['recordings']>,
+): Promise<void> {
+  const request = factory.open('synod-recordings', 1);
+  request.onupgradeneeded = () => {
+    const store = request.result.createObjectStore('pieces');
+    for (const [key, piece] of recordings)
+      store.put({ ...piece, bytes: new Uint8Array(Buffer.from(piece.bytes, 'base64')) }, key);
+  };
+  (await opened(request)).close();
 }

@@ -15,7 +15,7 @@ import {
   slideOn,
   turnoutTextOn,
 } from '../room-simulation/stories/helpers/lessons.ts';
-import { gunzipText, saveRun } from '../room-simulation/stories/helpers/saved-run.ts';
+import { gunzipText, replayFile, saveRun } from '../room-simulation/stories/helpers/saved-run.ts';
 import {
   expectStored,
   replicaNamesOn,
@@ -30,7 +30,7 @@ import {
 import { roomsPageHash, SimulatedTab } from '../room-simulation/world/tab.ts';
 import { present } from '../setup/present.ts';
 import { expectedOf, readJsonFixture, shiftProtocolVersion } from './releases.ts';
-import { restoreDisk, type StoredBrowser } from './seat-disk.ts';
+import { restoreDisk, restoreRecordings, type StoredBrowser } from './seat-disk.ts';
 
 interface ExpectedRoom {
   readonly seats: Readonly<Record<string, ReturnType<typeof seatFactsOf>>>;
@@ -56,6 +56,7 @@ async function reopen(room: SimulatedRoom, stored: StoredBrowser): Promise<Perso
   const browser = world.addBrowser(stored.name, world.venue.guest);
   const person = new Person(world, browser, roomsPageHash);
   const { platform } = await waitFor(room, 1_000, () => person.tab.page);
+  if (stored.recordings) void restoreRecordings(platform.indexedDB(), stored.recordings);
   for (const [id, disk] of Object.entries(stored.disks)) {
     let isRestored = false;
     void restoreDisk(platform.indexedDB(), id as MemberId, disk).then((db) => {
@@ -198,3 +199,16 @@ describe('the rooms of 0.7.0', () => {
       await expectOnScreens(room, room.people, (one) => slideOn(one)?.step, step + 1);
     }));
 });
+
+test('a room that has stopped recording keeps the recordings in its database and in its tab’s storage', () =>
+  anHourLater(async (room) => {
+    const ana = await reopen(room, readJsonFixture('kept-runs/stopped-seats.json')[0]);
+    expect(ana.view.header).toMatchObject({ recorded: false, isRunKept: true });
+    const { file } = await saveRun(room, ana);
+    const { incarnations } = await replayFile(file);
+    expect(incarnations.map(({ head, end }) => [head.incarnation, end])).toEqual([
+      [2, 'crashed'],
+      [3, 'stopped'],
+    ]);
+    expect(gunzipText(file)).toContain('"type":"event"');
+  }));

@@ -5,11 +5,13 @@ import { forgetAllSeats, openSeat } from '#runtime/room/seats/seats.ts';
 import { deleteAllRecordings, readPieces } from '#runtime/tab/storage/recording-db.ts';
 import { SeatRecords } from '#runtime/tab/storage/seat-records.ts';
 import { setupFromSavedRun } from '#ui/screens/saved-run/continue-run.ts';
+import { dumpDisk } from '../../formats/seat-disk.ts';
 import { playTimeline } from '../../ui/screens/alone/timeline-helpers.ts';
 import { performAction, startNextEpoch, storeValue } from './helpers/actions.ts';
+import { peopleInGroup, splitIntoGroups } from './helpers/groups.ts';
 import { gunzipText, replayFile, replaySummaryOf, saveRun } from './helpers/saved-run.ts';
 import { sessionOf, viewOf } from './helpers/screen.ts';
-import { inRoom, plainDevices, waitFor } from './helpers/story.ts';
+import { inLobby, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -101,7 +103,12 @@ test('on a full disk the recordings give way to a replica’s write, and the scr
     const conditions = new Set();
     room.onPoll = () => conditions.add(sessionOf(ben).machine.condition);
     let isFull = true;
-    fillDisk(ben, (_, databases) => isFull && databases.has('synod-recordings'));
+    // Chromium frees the space only a little after the deletion.
+    let freeAt = 0;
+    fillDisk(ben, (_, databases) => {
+      if (isFull && databases.has('synod-recordings')) freeAt = room.now + 80;
+      return room.now < freeAt;
+    });
     await storeValue(room, ben, 'lunch', 'soup');
     await waitFor(room, 20_000, () => problemOn(ben).includes('refused to store the recordings'));
     expect(conditions).toEqual(new Set(['running']));
@@ -242,3 +249,27 @@ test('Stop recording keeps the run, and Delete removes it, also from a tab that 
     await room.pass(3_000);
     expect(await startsIn(await saveRun(room, ana))).toEqual(['Ben null']);
   }));
+
+test('a group follows the stop, and a later deletion also covers the groups that have ended', () =>
+  inLobby(
+    async (room) => {
+      await splitIntoGroups(room, 'raft', [1, 1]);
+      const [guest] = peopleInGroup(room, 1);
+      const { id } = sessionOf(guest);
+      const keptBy = async () => {
+        const { stores } = await resultOf(room, dumpDisk(platformOf(guest).indexedDB(), id));
+        const records = stores.identity.filter(([, value]) => value?.parts);
+        return [records.length > 0, (await storedPiecesOf(room, guest, id)).length > 0];
+      };
+      void room.facilitatorActions.record(false);
+      await room.pass(16_000);
+      expect(viewOf(guest).header).toMatchObject({ recorded: false, isRunKept: true });
+      void room.facilitatorActions.callBack();
+      await room.pass(5_000);
+      expect(await keptBy()).toEqual([true, true]);
+      void room.facilitatorActions.deleteRun();
+      await room.pass(3_000);
+      expect(await keptBy()).toEqual([false, false]);
+    },
+    { people: plainDevices(3) },
+  ));

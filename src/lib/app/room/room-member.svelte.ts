@@ -2,6 +2,7 @@
  * One member in one room: all that must run although nobody looks at it. A person always has a screen too. A bot has
  * one only while somebody looks at that screen or at the bot's card, and without one it gets no traces of the others.
  */
+import { deleteRecordsWhenOrdered } from '#runtime/cluster/cluster-record.ts';
 import { ReplicaReach } from '#app/tabs/replica-reach.ts';
 import { LessonsLoader } from '#features/workshop/in-room/lessons-loader.svelte.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
@@ -52,6 +53,7 @@ export class RoomMember {
   readonly lessonsLoader: LessonsLoader;
   /** Whether this member's room is a demo of this browser. */
   readonly isDemo = (): boolean => this.tab.isDemo() && !this.handle.group;
+  readonly #stopDeleting: () => void;
   #isShown = false;
   #closeTimer: TimerHandle | null = null;
 
@@ -60,6 +62,7 @@ export class RoomMember {
     this.handle = handle;
     this.session = session;
     this.tab = tab;
+    this.#stopDeleting = deleteRecordsWhenOrdered(handle);
     this.seatChoice = new SeatChoice(handle);
     this.facilitatorActions = facilitatorActionsOf(handle, (text) => this.screen?.setProblem(text));
     this.reach = new ReplicaReach({
@@ -90,6 +93,7 @@ export class RoomMember {
 
   close(): void {
     this.#closeScreen();
+    this.#stopDeleting();
     this.reach.close();
     this.lessonsLoader.close();
     for (const controller of this.activities.all) controller.close();

@@ -10,7 +10,7 @@ import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
-import { deletesRun } from '#runtime/room/recording/recording-order.ts';
+import { deletesRun, isRunKept } from '#runtime/room/recording/recording-order.ts';
 import {
   MemberStorage,
   type DiskValue,
@@ -65,6 +65,19 @@ function withoutLeaderChanges(event: ClusterEvent): ClusterEvent {
   if (event.type !== 'steps') return event;
   const { leaderChanges, ...batch } = event.batch;
   return leaderChanges ? { ...event, batch } : event;
+}
+
+/**
+ * When a facilitator deletes the run, also deletes the seat's records that no screen has open: that of a bot, and those
+ * of earlier groups. Returns a function that stops this.
+ */
+export function deleteRecordsWhenOrdered({ session, seat, group }: JoinedRoom): () => void {
+  return session.listen((event) => {
+    if (group || event.type !== 'roomConfig' || !isRunKept(event.before)) return;
+    if (!deletesRun(event.roomConfig, event.before?.runDeletions ?? 0)) return;
+    // The key of each piece has a digit here, and a colon follows the digits.
+    void seat.deleteRange('synod-record-0', 'synod-record-:');
+  });
 }
 
 export class ClusterRecord {

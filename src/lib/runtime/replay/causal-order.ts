@@ -27,8 +27,8 @@ export interface IncarnationSteps {
   readonly member: ReplicaId;
   readonly epoch: number;
   /**
-   * Whether this is a restart: the disk was not empty at the start. The order in the file cannot tell, because a reload
-   * loses the recording of an epoch's first incarnation.
+   * Whether this is a restart: the disk was not empty at the start. The order in the file cannot tell, because the
+   * recording of an epoch's first incarnation may be missing.
    */
   readonly isLater: boolean;
   /** The time and the cause of each step, in order. */

@@ -142,7 +142,7 @@ export class Facilitator {
   record(recorded: boolean): Promise<void> {
     return this.#update((config) => ({
       recorded,
-      keepsRun: config.genesis !== null && isRunKept(config),
+      keepsRun: isRunKept(config) && (config.genesis !== null || config.split !== null),
     }));
   }
 

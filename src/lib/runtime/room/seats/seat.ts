@@ -131,6 +131,11 @@ export class Seat {
     return this.#records.put(key, value);
   }
 
+  /** Deletes the records from key `first` up to, but without, `end`. */
+  deleteRange(first: string, end: string): Promise<PersistOutcome> {
+    return this.#records.deleteRange(first, end);
+  }
+
   /** Whether a reload would lose values of {@link put}, because the browser has refused them. They are tried again. */
   get hasRefusedRecords(): boolean {
     return this.#records.hasRefusedRecords;

@@ -104,8 +104,8 @@ export class SeatDisk implements Storage {
     this.#state = { name: 'closed' };
   }
 
-  /** @param firstError why the first attempt failed, if this is the second */
-  #write(state: Loaded, batch: readonly PendingWrite[], firstError?: unknown): void {
+  /** @param errors why the earlier attempts failed */
+  #write(state: Loaded, batch: readonly PendingWrite[], errors: readonly unknown[] = []): void {
     this.#writing = true;
     let number = state.next;
     const append = (journal: IDBObjectStore): void => {
@@ -126,17 +126,13 @@ export class SeatDisk implements Storage {
         state.next = number;
         return this.#settle(batch, { ok: true });
       }
-      if (firstError !== undefined) {
-        // The first attempt may have committed after all, so a key conflict does not prove that a second replica
-        // writes.
-        return fail(errorNameOf(problem.error) === 'ConstraintError' ? firstError : problem.error);
-      }
-      // The records keep their numbers in the second attempt, so none is stored twice.
+      const all = [...errors, problem.error];
+      // An earlier attempt may have committed after all, so a key conflict does not prove that a second replica writes.
+      const cause = errorNameOf(problem.error) === 'ConstraintError' ? all[0] : problem.error;
+      // The records keep their numbers in each attempt, so none is stored twice.
       void state.connection
-        .recoverFrom(problem.error)
-        .then((mayRetry) =>
-          mayRetry ? this.#write(state, batch, problem.error) : fail(problem.error),
-        );
+        .recoverFrom(problem.error, all.length)
+        .then((mayRetry) => (mayRetry ? this.#write(state, batch, all) : fail(cause)));
     });
   }
 

@@ -3,6 +3,7 @@
  * iPhones do while a tab sleeps. The data is still there, but every transaction on that connection fails.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { delay } from '#runtime/platform/clock.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import { deleteAllRecordings } from './recording-db.ts';
 import {
@@ -24,6 +25,9 @@ export type SeatConnectionOutcome =
  * also in the middle of a transaction. The open requests of such a transaction may get `AbortError`.
  */
 const lostConnectionErrors = ['InvalidStateError', 'UnknownError', 'AbortError'];
+
+/** The pauses between attempts on a full disk. Chromium frees the space of small values only some time after their deletion. */
+const spacePausesMs = [25, 50, 100, 200, 400, 800, 1_600];
 
 export class SeatConnection {
   readonly #platform: Platform;
@@ -74,28 +78,33 @@ export class SeatConnection {
   }
 
   /**
-   * Runs `work`, and retries once if {@link recoverFrom} helps. `work` must be idempotent, because the first
-   * attempt may have committed.
+   * Runs `work`, and repeats it while {@link recoverFrom} helps. `work` must be idempotent, because an attempt that
+   * failed may have committed.
+   * @param attemptsMax limits the wait for space, if the caller tries again later anyway
    */
-  async use<T>(work: (db: SeatDb) => Promise<T>): Promise<T> {
-    try {
-      return await work(this.#db);
-    } catch (error) {
-      if (!(await this.recoverFrom(error))) throw error;
-      return work(this.#db);
+  async use<T>(work: (db: SeatDb) => Promise<T>, attemptsMax = Infinity): Promise<T> {
+    for (let failures = 1; ; failures++) {
+      try {
+        return await work(this.#db);
+      } catch (error) {
+        if (failures >= attemptsMax || !(await this.recoverFrom(error, failures))) throw error;
+      }
     }
   }
 
   /**
-   * Resolves to whether a transaction that failed with `error` is worth another try. On a full disk the recordings give
-   * way. A lost connection opens again, in one attempt for concurrent calls. If that fails, the database counts as gone.
+   * Resolves to whether a transaction is worth another try. On a full disk the recordings give way. A lost connection
+   * opens again, in one attempt for concurrent calls. If that fails, the database counts as gone.
+   * @param failures how often the transaction has failed, the last time with `error`
    */
-  async recoverFrom(error: unknown): Promise<boolean> {
+  async recoverFrom(error: unknown, failures: number): Promise<boolean> {
     if (isDiskFullError(error)) {
-      await deleteAllRecordings(this.#platform);
+      if (failures === 1) await deleteAllRecordings(this.#platform);
+      else if (failures - 2 >= spacePausesMs.length) return false;
+      else await delay(this.#platform.clock, spacePausesMs[failures - 2] as number);
       return !this.#isOver;
     }
-    if (!lostConnectionErrors.includes(errorNameOf(error))) return false;
+    if (failures > 1 || !lostConnectionErrors.includes(errorNameOf(error))) return false;
     return (this.#reopening ??= this.#reopen().finally(() => (this.#reopening = null)));
   }
 

@@ -151,6 +151,16 @@ export class SeatRecords {
     return this.#write(key);
   }
 
+  /** Deletes the records from key `first` up to, but without, `end`. */
+  deleteRange(first: string, end: string): Promise<PersistOutcome> {
+    for (const key of this.#unwritten.keys())
+      if (first <= key && key < end) this.#unwritten.delete(key);
+    return this.#use(async (db) => {
+      await db.delete('identity', IDBKeyRange.bound(recordKey(first), recordKey(end), false, true));
+      return { ok: true } as const;
+    });
+  }
+
   /** Whether a reload would lose records, because the browser has refused them. */
   get hasRefusedRecords(): boolean {
     return this.#refused.size > 0;
@@ -174,7 +184,7 @@ export class SeatRecords {
       const [result] = await Promise.all([write(), transaction.done]);
       if (result.ok && this.#unwritten.get(key) === newest) this.#unwritten.delete(key);
       return result;
-    });
+    }, 2);
     const wasRefused = this.#refused.delete(key);
     const isRefused = !outcome.ok && this.#unwritten.has(key) && !this.#isClosed;
     if (isRefused) this.#refused.add(key);
@@ -202,9 +212,12 @@ export class SeatRecords {
     return { ok: false, error: supersededText };
   }
 
-  #use<T>(work: (db: SeatDb) => Promise<T>): Promise<T | { ok: false; error: string }> {
+  #use<T>(
+    work: (db: SeatDb) => Promise<T>,
+    attemptsMax?: number,
+  ): Promise<T | { ok: false; error: string }> {
     return this.#connection
-      .use(work)
+      .use(work, attemptsMax)
       .catch((error: unknown) => ({ ok: false, error: describeStorageError(error) }));
   }
 

@@ -98,7 +98,7 @@ export class StatementStore {
         const put = transaction.store.put(record, [this.#cluster, number % statementRecordsMax]);
         transaction.commit();
         await Promise.all([put, transaction.done]);
-      });
+      }, 2);
       return true;
     } catch {
       const newer = [...this.#pending.values()];

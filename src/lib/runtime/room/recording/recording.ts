@@ -1,4 +1,5 @@
 /** The recording of one incarnation in a page: its compressed pieces, and the text that is not compressed yet. */
+import { concatBytes } from '@noble/hashes/utils.js';
 import { gzipSync, strToU8 } from 'fflate';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
@@ -8,6 +9,12 @@ import type { RecordingEndReason } from './saved-run-format.ts';
 
 /** About how many characters of text are compressed into one piece. */
 export const pieceCharacters = 262_144;
+
+/**
+ * Chromium keeps a value of more than 64 KiB in a file, whose space is free as soon as it is deleted. That of smaller
+ * values may stay in use for long. So pieces are joined until they have this size.
+ */
+const joinedBytesMin = 81_920;
 
 export type RecordingOrigin = Pick<
   StoredPiece,
@@ -37,14 +44,14 @@ export class Recording {
 
   /** The recording of `pieces`, up to the first that is missing; `null` if its beginning is missing. */
   static restore(pieces: readonly StoredPiece[]): Recording | null {
-    const byIndex = new Map(pieces.map((piece) => [piece.index, piece]));
-    const first = byIndex.get(0);
+    const byOffset = new Map(pieces.map((piece) => [piece.offset, piece]));
+    const first = byOffset.get(0);
     if (!first) return null;
     const { member, incarnation, room, deletions, begunAt } = first;
     const recording = new Recording({ member, incarnation, room, deletions, begunAt });
     while (!recording.isEnded) {
-      const piece = byIndex.get(recording.pieces.length);
-      if (!piece) break;
+      const piece = byOffset.get(recording.characters);
+      if (!piece?.characters) break;
       recording.#addPiece(piece);
       recording.characters += piece.characters;
       recording.isEnded = piece.isLast;
@@ -75,10 +82,33 @@ export class Recording {
       const text = this.#plain[0] as string;
       this.#isPacking = true;
       const bytes = await gzip([strToU8(text)]).finally(() => (this.#isPacking = false));
+      const offset = this.characters - this.plainCharacters;
       this.#plain.shift();
       this.plainCharacters -= text.length;
       const isLast = this.isEnded && this.#plain.length === 0;
-      this.#addPiece(this.#pieceOf(this.pieces.length, bytes, text, isLast));
+      this.#addPiece(this.#pieceOf(offset, bytes, text, isLast));
+    }
+  }
+
+  /** Joins runs of small pieces. No write may be under way, because this changes {@link stored}. */
+  joinPieces(): void {
+    let first = this.pieces.findLastIndex(({ bytes }) => bytes.byteLength >= joinedBytesMin) + 1;
+    let size = 0;
+    for (let last = first; last < this.pieces.length; last++) {
+      const { bytes, offset, characters, isLast } = this.pieces[last] as StoredPiece;
+      size += bytes.byteLength;
+      if (size < joinedBytesMin) continue;
+      const run = this.pieces.slice(first, last + 1);
+      const head = run[0] as StoredPiece;
+      this.pieces.splice(first, run.length, {
+        ...head,
+        bytes: concatBytes(...run.map((piece) => piece.bytes)) as Bytes,
+        characters: offset + characters - head.offset,
+        isLast,
+      });
+      this.stored = Math.min(this.stored, first);
+      last = first++;
+      size = 0;
     }
   }
 
@@ -90,14 +120,16 @@ export class Recording {
     yield* this.pieces.slice(this.stored);
     const end = this.isEnded ? [] : [toJsonLine({ type: 'end', why: 'crashed' })];
     const texts = [...this.#plain, ...end];
+    let offset = this.characters - this.plainCharacters;
     for (const [i, text] of texts.entries()) {
       const bytes = gzipSync(strToU8(text), { level: 1, mtime: 0 });
-      yield this.#pieceOf(this.pieces.length + i, bytes, text, i === texts.length - 1);
+      yield this.#pieceOf(offset, bytes, text, i === texts.length - 1);
+      offset += text.length;
     }
   }
 
-  #pieceOf(index: number, bytes: Bytes, text: string, isLast: boolean): StoredPiece {
-    return { ...this.origin, index, bytes, characters: text.length, isLast };
+  #pieceOf(offset: number, bytes: Bytes, text: string, isLast: boolean): StoredPiece {
+    return { ...this.origin, offset, bytes, characters: text.length, isLast };
   }
 
   #addPiece(piece: StoredPiece): void {

@@ -213,10 +213,11 @@ export class TabRecordings {
   }
 
   async #write(recordings: readonly Recording[]): Promise<void> {
+    const earlier = recordings.find(({ stored }) => stored > 0)?.pieces[0];
+    for (const recording of recordings) recording.joinPieces();
     const pieces = recordings.flatMap((one) => one.pieces.slice(one.stored));
     if (pieces.length === 0) return;
     const counts = recordings.map((one) => [one, one.pieces.length] as const);
-    const earlier = recordings.find(({ stored }) => stored > 0)?.pieces[0];
     const outcome = await writePieces(this.#platform, pieces, earlier);
     this.isRefused = outcome !== 'stored';
     if (outcome === 'stored') for (const [recording, count] of counts) recording.stored = count;
@@ -253,14 +254,13 @@ export class TabRecordings {
     const recordings: Recording[] = [];
     for (const incarnation of [...incarnations].sort((a, b) => a - b)) {
       const isOfIt = (piece: StoredPiece): boolean => piece.incarnation === incarnation;
-      const newer = unwritten.filter(isOfIt);
-      // The page may have gone on writing, and have cut its text into other pieces.
-      const older = stored.filter(
-        (one) => isOfIt(one) && one.index < (newer[0]?.index ?? Infinity),
-      );
-      const recording = Recording.restore([...older, ...newer]);
+      const older = stored.filter(isOfIt);
+      // The page may have gone on writing, and have cut its text into other pieces. Those that it left here win.
+      const recording = Recording.restore([...older, ...unwritten.filter(isOfIt)]);
       if (recording) {
-        recording.stored = Math.min(older.length, recording.pieces.length);
+        const onDisk = new Set(older);
+        const firstNew = recording.pieces.findIndex((piece) => !onDisk.has(piece));
+        recording.stored = firstNew < 0 ? recording.pieces.length : firstNew;
         recordings.push(recording);
       } else void deleteRecordings(platform, seat.id, incarnation);
     }

@@ -17,8 +17,8 @@ const storeName = 'pieces';
 export const storedPieceSchema = v.object({
   member: replicaIdSchema,
   incarnation: integerSchema,
-  /** The piece's place in its recording, from 0. */
-  index: integerSchema,
+  /** How many characters of the recording come before the piece. */
+  offset: integerSchema,
   room: v.string(),
   /** The room's `runDeletions` when the recording began. */
   deletions: integerSchema,
@@ -35,10 +35,10 @@ export type StoredPiece = v.InferOutput<typeof storedPieceSchema>;
 /** `short`: the disk is full, or the recordings have given way to another write. None is stored now. */
 export type PieceWriteOutcome = 'stored' | 'short' | 'failed';
 
-const keyOf = ({ member, incarnation, index }: StoredPiece): IDBValidKey => [
+const keyOf = ({ member, incarnation, offset }: StoredPiece): IDBValidKey => [
   member,
   incarnation,
-  index,
+  offset,
 ];
 
 /** All keys that begin with `prefix`. An array sorts after every number. */
@@ -63,7 +63,7 @@ async function withDatabase<T>(
   return result;
 }
 
-/** The pieces of a seat, ordered by incarnation and index; empty if they cannot be read. */
+/** The pieces of a seat, ordered by incarnation and offset; empty if they cannot be read. */
 export async function readPieces(platform: Platform, member: MemberId): Promise<StoredPiece[]> {
   const reading = withDatabase(platform, 'existing', (db) =>
     db.getAll(storeName, keysUnder(member)),
@@ -73,7 +73,7 @@ export async function readPieces(platform: Platform, member: MemberId): Promise<
 }
 
 /**
- * Stores all of `pieces` or none.
+ * Stores all of `pieces` or none. Each replaces the pieces that begin within it.
  * @param earlier a piece that was stored before. If it is gone, its space was needed, and nothing is written.
  */
 export async function writePieces(
@@ -85,7 +85,12 @@ export async function writePieces(
     const { store, done } = db.transaction(storeName, 'readwrite', { durability: 'relaxed' });
     const put = async (): Promise<PieceWriteOutcome> => {
       if (earlier && (await store.count(keyOf(earlier))) === 0) return 'short';
-      await Promise.all(pieces.map(async (piece) => store.put(piece, keyOf(piece))));
+      const replace = async (piece: StoredPiece): Promise<unknown> => {
+        const end = keyOf({ ...piece, offset: piece.offset + piece.characters });
+        const covered = IDBKeyRange.bound(keyOf(piece), end, true, true);
+        return Promise.all([store.put(piece, keyOf(piece)), store.delete(covered)]);
+      };
+      await Promise.all(pieces.map(replace));
       return 'stored';
     };
     const [outcome] = await Promise.all([put(), done]);

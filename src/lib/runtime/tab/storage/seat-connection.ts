@@ -3,9 +3,13 @@
  * iPhones do while a tab sleeps. The data is still there, but every transaction on that connection fails.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+import { delay } from '#runtime/platform/clock.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
+import { deleteAllRecordings } from './recording-db.ts';
 import {
+  diskFullText,
   errorNameOf,
+  isDiskFullError,
   openSeatDb,
   type OpenDbFailure,
   type OpenDbOutcome,
@@ -22,11 +26,11 @@ export type SeatConnectionOutcome =
  */
 const lostConnectionErrors = ['InvalidStateError', 'UnknownError', 'AbortError'];
 
-/** Whether a new connection may help against `error`. */
-export const isConnectionLostError = (error: unknown): boolean =>
-  lostConnectionErrors.includes(errorNameOf(error));
+/** The pauses between attempts on a full disk. Chromium frees the space of small values only some time after their deletion. */
+const spacePausesMs = [25, 50, 100, 200, 400, 800, 1_600];
 
 export class SeatConnection {
+  readonly #platform: Platform;
   #db: SeatDb;
   readonly #open: () => Promise<OpenDbOutcome>;
   readonly #gone: (why: string) => void;
@@ -34,7 +38,13 @@ export class SeatConnection {
   #isOver = false;
   #reopening: Promise<boolean> | null = null;
 
-  private constructor(db: SeatDb, open: () => Promise<OpenDbOutcome>, gone: (why: string) => void) {
+  private constructor(
+    platform: Platform,
+    db: SeatDb,
+    open: () => Promise<OpenDbOutcome>,
+    gone: (why: string) => void,
+  ) {
+    this.#platform = platform;
     this.#db = db;
     this.#open = open;
     this.#gone = gone;
@@ -52,10 +62,14 @@ export class SeatConnection {
       connection?.close();
       gone(why);
     };
-    const opened = await openSeatDb(platform, member, purpose, end);
+    let opened = await openSeatDb(platform, member, purpose, end);
+    if (!opened.ok && opened.error === diskFullText) {
+      await deleteAllRecordings(platform);
+      opened = await openSeatDb(platform, member, purpose, end);
+    }
     if (!opened.ok) return opened;
     const again = () => openSeatDb(platform, member, 'existing', end);
-    connection = new SeatConnection(opened.db, again, end);
+    connection = new SeatConnection(platform, opened.db, again, end);
     return { ok: true, connection };
   }
 
@@ -64,20 +78,33 @@ export class SeatConnection {
   }
 
   /**
-   * Runs `work`, and retries once on a new connection if this one is lost. `work` must be idempotent, because the first
-   * attempt may have committed.
+   * Runs `work`, and repeats it while {@link recoverFrom} helps. `work` must be idempotent, because an attempt that
+   * failed may have committed.
+   * @param attemptsMax limits the wait for space, if the caller tries again later anyway
    */
-  async use<T>(work: (db: SeatDb) => Promise<T>): Promise<T> {
-    try {
-      return await work(this.#db);
-    } catch (error) {
-      if (!isConnectionLostError(error) || !(await this.reopen())) throw error;
-      return work(this.#db);
+  async use<T>(work: (db: SeatDb) => Promise<T>, attemptsMax = Infinity): Promise<T> {
+    for (let failures = 1; ; failures++) {
+      try {
+        return await work(this.#db);
+      } catch (error) {
+        if (failures >= attemptsMax || !(await this.recoverFrom(error, failures))) throw error;
+      }
     }
   }
 
-  /** Reconnects, and resolves to whether that succeeded. If not, the database counts as gone. Concurrent calls share one attempt. */
-  reopen(): Promise<boolean> {
+  /**
+   * Resolves to whether a transaction is worth another try. On a full disk the recordings give way. A lost connection
+   * opens again, in one attempt for concurrent calls. If that fails, the database counts as gone.
+   * @param failures how often the transaction has failed, the last time with `error`
+   */
+  async recoverFrom(error: unknown, failures: number): Promise<boolean> {
+    if (isDiskFullError(error)) {
+      if (failures === 1) await deleteAllRecordings(this.#platform);
+      else if (failures - 2 >= spacePausesMs.length) return false;
+      else await delay(this.#platform.clock, spacePausesMs[failures - 2] as number);
+      return !this.#isOver;
+    }
+    if (failures > 1 || !lostConnectionErrors.includes(errorNameOf(error))) return false;
     return (this.#reopening ??= this.#reopen().finally(() => (this.#reopening = null)));
   }
 

@@ -6,6 +6,7 @@ import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import type { WorkshopResults } from '#features/workshop/in-room/earlier-workshops.ts';
 import { replacementNameOf } from '#features/workshop/in-room/kept-names.ts';
 import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
+import { isRunKept } from '#runtime/room/recording/recording-order.ts';
 import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
 import { csvByPerson, csvByQuestion } from './csv.ts';
@@ -56,7 +57,7 @@ export async function workshopFileContents(
     numberedFirst: membersMentionedIn(records),
     keptTexts: builtInTextsOf(records),
   };
-  const run = room.roomConfig?.recorded ? await saveRun(options) : null;
+  const run = isRunKept(room.roomConfig) ? await saveRun(options) : null;
   return { shown: nameOf ? withMentionsResolved(records, nameOf) : withPseudonyms(records), run };
 }
 

@@ -4,12 +4,8 @@ import { printLine, processorTimeMs, showPercent } from './command-support.ts';
 import { readDataFile } from './read-file.ts';
 import { isValidSignature } from './signature-check.ts';
 import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
-import { facilitatorOfGenesisLine } from '#runtime/replay/verify/genesis-line.ts';
-import {
-  checkTranscript,
-  rosterNameOf,
-  type TranscriptFindings,
-} from '#runtime/replay/verify/transcript.ts';
+import { facilitatorOfGenesisLine, rosterNameOf } from '#runtime/replay/verify/genesis-line.ts';
+import { checkTranscript, type TranscriptFindings } from '#runtime/replay/verify/transcript.ts';
 
 const { bytesMax, linesMax, problemsMax } = inputBudgets.transcript;
 
@@ -43,9 +39,13 @@ function* reportOf(findings: TranscriptFindings): Generator<string> {
     yield `line ${line} has valid signatures, but is not judged: ${reason}`;
   if (!opening) return;
   const { genesis } = opening;
-  const named = (id: string): string => rosterNameOf(genesis, id);
+  const named = (id: string): string => rosterNameOf(opening, id);
   yield `room ${genesis.room}, epoch ${genesis.epoch}, ${genesis.protocol}, ${genesis.roster.length} seats`;
   yield `opened by ${facilitatorOfGenesisLine(opening)}`;
+  if (genesis.roster.some(({ name }) => name === undefined)) {
+    yield 'no signature covers the names, only the keys:';
+    for (const { id, publicKey } of genesis.roster) yield `  ${publicKey} ${named(id)}`;
+  }
   const { title, version } = protocolNamed(genesis.protocol);
   if (version !== genesis.protocolVersion)
     yield `signed under version ${genesis.protocolVersion} of ${title}; this Synod has the rules of version ${version}`;

@@ -1,9 +1,10 @@
 /** The tabs of a room that a release has stored open again in the middle of their epoch, with keys, logs and votes. */
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { detailOf } from '#protocols/pbft/summary.ts';
 import { csvByPerson } from '#features/workshop/ui/results/csv.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
+import { saveTranscript } from '#ui/screens/saved-run/save-files.ts';
 import { Person } from '../room-simulation/person.ts';
 import { SimulatedRoom } from '../room-simulation/simulated-room.ts';
 import { startNextEpoch, storeValue } from '../room-simulation/stories/helpers/actions.ts';
@@ -147,11 +148,36 @@ describe.each([
     }));
 });
 
+async function reopenAll(room: SimulatedRoom, path: string): Promise<Person[]> {
+  for (const stored of readJsonFixture<StoredBrowser[]>(path)) await reopen(room, stored);
+  return room.people;
+}
+
+test('a room whose genesis has no names knows its absent seat, and hides the name of its liar', () =>
+  anHourLater(async (room) => {
+    const path = 'unsigned-names/pbft-seats.json';
+    const { convictions, names } = expectedOf(path);
+    const [ana] = await reopenAll(room, path);
+    await expectOnScreens(room, room.people, replicaNamesOn, names);
+    await expectOnScreens(room, room.people, evidenceOn, convictions);
+    expect((await verifyTranscript(room, ana)).convictions).toEqual(convictions);
+  }));
+
 describe('the rooms of 0.7.0', () => {
-  async function reopenAll(room: SimulatedRoom, path: string): Promise<Person[]> {
-    for (const stored of readJsonFixture<StoredBrowser[]>(path)) await reopen(room, stored);
-    return room.people;
-  }
+  test('a transcript is refused while its genesis has a hidden name, and the next epoch signs none', () =>
+    anHourLater(async (room) => {
+      const path = '0.7.0/pbft-seats.json';
+      const { store, names } = expectedOf(path);
+      const [ana] = await reopenAll(room, path);
+      await expectStored(room, room.people, store);
+      const setProblem = vi.fn();
+      expect(saveTranscript({ session: sessionOf(ana), setProblem })).toBe(false);
+      expect(setProblem).toHaveBeenCalledWith(expect.stringContaining('an older Synod'));
+
+      await startNextEpoch(room);
+      await expectOnScreens(room, room.people, replicaNamesOn, names);
+      expect(JSON.stringify(sessionOf(ana).run.genesis)).not.toContain('"name"');
+    }));
 
   test('a moderated room keeps its orders and its record, and its stopped clocks run again', () =>
     anHourLater(async (room) => {

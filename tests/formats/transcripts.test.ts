@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { checkTranscript, rosterNameOf } from '#runtime/replay/verify/transcript.ts';
+import { rosterNameOf } from '#runtime/replay/verify/genesis-line.ts';
+import { checkTranscript } from '#runtime/replay/verify/transcript.ts';
 import { commit } from '../protocols/pbft/forensic-statements.ts';
 import {
   buildTranscript,
@@ -20,9 +21,7 @@ function check(lines: readonly string[]) {
   const findings = checkTranscript(lines);
   const { opening, statements, certificates } = findings;
   const named = (all: readonly Evidence[]) =>
-    all
-      .map(({ kind, accused }) => `${kind}: ${rosterNameOf(present(opening).genesis, accused)}`)
-      .sort();
+    all.map(({ kind, accused }) => `${kind}: ${rosterNameOf(present(opening), accused)}`).sort();
   return {
     statements,
     certificates,

@@ -142,10 +142,7 @@ function versionTests(test: ContractTest): void {
     const { platform } = rig;
     const factory = platform.indexedDB();
     const { id } = createIdentity(platform);
-    for (const version of [
-      storedFormats.seatDisk.version - 1,
-      storedFormats.seatDisk.version + 1,
-    ]) {
+    for (const version of [storedFormats.seatDisk.oldest - 1, storedFormats.seatDisk.version + 1]) {
       const disk = { version, stores: { identity: [['seat', 'its key']] } } as const;
       const inUse = await restoreDisk(factory, id, disk);
       const events: string[] = [];

@@ -98,9 +98,9 @@ if (isFullSize) {
     inGroup(async (room, first, second) => {
       const { configStore, run, seat } = sessionOf(first);
       const { genesis } = present(run);
-      const roster = genesis.roster.map((seat, i) => ({ ...seat, name: `Bot ${i}` }));
-      void signGenesis({ ...genesis, epoch: 9, roster }, seat.signer).then((signed) =>
-        configStore.update(() => ({ genesis: signed })),
+      const seatNames = genesis.roster.map(({ id }, i) => ({ id, name: `Bot ${i}` }));
+      void signGenesis({ ...genesis, epoch: 9 }, seat.signer).then((signed) =>
+        configStore.update(() => ({ genesis: signed, seatNames })),
       );
       await room.pass(5_000);
       expect(second.view?.header.epoch).toBe(9);

@@ -4,6 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { dealtLies } from '#protocols/registry.ts';
 import { readRunHeader } from '#runtime/replay/read-run.ts';
 import { describeMissingRecording } from '#runtime/room/recording/saved-run-format.ts';
+import { storedFormats } from '#runtime/version/formats.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import { SavedRunCheck, verdictOf } from '../fuzzer/saved-run-check.ts';
 import { performAction, startLying, startNextEpoch, storeValue } from './helpers/actions.ts';
@@ -106,7 +107,7 @@ test('a hidden value is nowhere in the file, and only the epochs that had it los
     { protocol: 'pbft', people: plainDevices(4) },
   ));
 
-test('a removed guest’s name and values are nowhere in the file, and it says that proofs are left out', () =>
+test('a removed guest’s name and values are nowhere in the file, but their conviction is', () =>
   inRoom(
     async (room, [ana, , cleo]) => {
       await storeValue(room, cleo, 'note', 'rude words');
@@ -118,7 +119,10 @@ test('a removed guest’s name and values are nowhere in the file, and it says t
       expect((await picturesOf(file)).at(-1).seats.map(({ name }) => name)).toContain(
         'Removed guest',
       );
-      expect(gaps).toEqual([expect.stringContaining('Proofs are left out')]);
+      expect((await picturesOf(file)).at(-1).convictions).toMatchObject([
+        { name: 'Removed guest' },
+      ]);
+      expect(gaps).toEqual([]);
     },
     { protocol: 'pbft', people: plainDevices(4) },
   ));
@@ -170,7 +174,7 @@ test('a part that a later release cannot read costs only itself, and a forged pr
           .replaceAll('"event":{"type":"writing"', '"event":{"type":"later"')
           .replaceAll('"event":{', '"event":{"added":1,'),
       );
-      expect(readRunHeader(file).version).toBe(5);
+      expect(readRunHeader(file).version).toBe(storedFormats.savedRun.version);
       expect(verdictOf(other)).toBe(verdictOf(whole));
       expect(other.seats[0].summary).toEqual({ ...whole.seats[0].summary, detail: undefined });
       expect(whole.convictions).toHaveLength(1);

@@ -145,7 +145,9 @@ test('a far group waits for its links, and begins with all its people and a pace
           .find(({ founder }) => founder !== room.founder.memberId);
       const { epoch, profile, roster } = await waitFor(room, groupWaitMsMax, firstGenesis);
       expect([epoch, profile]).toEqual([1, { tripMs: 400 }]);
-      expect(roster.filter(({ name }) => !name.startsWith('Bot')).length).toBeGreaterThan(1);
+      expect(
+        roster.filter(({ id }) => guests.some(({ memberId }) => memberId === id)).length,
+      ).toBeGreaterThan(1);
     },
     { people: founderWith(4, remoteGuest(400)) },
   ));

@@ -118,7 +118,11 @@ test('a run that leaves out names has no code, name, key, value, id or public ke
       performAction(ana, { type: 'send', command: { op: 'put', key: 'lunch', value: 'soup' } });
       await expectOnScreens(room, room.people, storeKeysOn, ['lunch']);
       const { roster } = present(sessionOf(ana).run).genesis;
-      const ofMembers = roster.flatMap(({ id, publicKey, name }) => [id, publicKey, name]);
+      const ofMembers = roster.flatMap(({ id, publicKey }) => [
+        id,
+        publicKey,
+        sessionOf(ana).nameOf(id),
+      ]);
       const secrets = [viewOf(ana).header.code, 'lunch', 'soup', ...ofMembers];
       const secretsIn = async (anonymous: boolean) => {
         const text = gunzipText((await saveRun(room, ana, { anonymous })).file);

@@ -302,7 +302,7 @@ async function finish<T>(room: SimulatedRoom, work: Promise<T>): Promise<T> {
 }
 
 test.each([
-  ['an older', storedFormats.seatDisk.version - 1],
+  ['an older', storedFormats.seatDisk.oldest - 1],
   ['a newer', storedFormats.seatDisk.version + 1],
 ])(
   'a disk of %s version gets a sentence and stays as it is; its person joins with a new key',

@@ -118,7 +118,7 @@ describe('a roster with keys for shares', () => {
       await shareKeyProblem(keyOf(3), { key, possession, signature }, browserThreadPlatform.crypto),
     ).toBe(problem);
     expect(await problemsOf(genesisWith({ key, possession, signature }))).toEqual([
-      `a roster with Dan: ${problem}`,
+      `a roster with ${at(members, 3).id}: ${problem}`,
       `Dan: ${problem}`,
     ]);
   });
@@ -128,7 +128,7 @@ describe('a roster with keys for shares', () => {
     const own = { key: holder.publicKey, possession: holder.possession(keyOf(3)) };
     const problem = 'its BLS key is not signed by its own key';
     expect(await problemsOf(genesisWith(own))).toEqual([
-      `a roster with Dan: ${problem}`,
+      `a roster with ${at(members, 3).id}: ${problem}`,
       `Dan: ${problem}`,
     ]);
   });

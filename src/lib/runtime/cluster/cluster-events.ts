@@ -71,7 +71,13 @@ export type ClusterEvent =
       readonly digests: readonly ExecutedDigest[];
     }
   /** What the observer knows of the tab of a seat. */
-  | { readonly type: 'tab'; readonly from: ReplicaId; readonly tab: SeatTab }
+  | {
+      readonly type: 'tab';
+      readonly from: ReplicaId;
+      readonly tab: SeatTab;
+      /** Lets the record name a seat that the tab has forgotten since. A file has it only in its first line. */
+      readonly name?: string;
+    }
   | { readonly type: 'membership'; readonly configuration: ReplicaSummary['configuration'] }
   /** All members that a facilitator has removed. Nothing that they have reported counts. */
   | { readonly type: 'removed'; readonly members: readonly MemberId[] }

@@ -92,7 +92,7 @@ export class ClusterFeed {
   }
 
   #seatFacts(seats: readonly MemberId[]): ClusterEvent[] {
-    const { id, machine, members, roomConfig, forensics } = this.#session;
+    const { id, machine, members, roomConfig, forensics, moderation } = this.#session;
     const links = this.#session.links.needed();
     return seats.flatMap((from) => {
       const link = links.get(from);
@@ -102,8 +102,9 @@ export class ClusterFeed {
         botHost: roomConfig?.bots.find((bot) => bot.id === from)?.tab ?? null,
         condition: from === id ? (machine?.condition ?? ('unknown' as const)) : null,
       };
+      const name = moderation.names.get(from);
       return [
-        { type: 'tab', from, tab },
+        { type: 'tab', from, tab, ...(name && { name }) },
         { type: 'declared', from, declaration: forensics.declarationOf(from) },
       ];
     });

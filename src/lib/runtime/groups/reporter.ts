@@ -51,8 +51,8 @@ export class GroupReporter {
       cluster: {
         id: cluster,
         // A bot's name does not prove that a seat is a bot, because the group's untrusted founder writes these names.
-        seats: run.genesis.roster.map(({ id, name }) =>
-          v.is(botNameSchema, name) && !group?.members.includes(id) ? null : id,
+        seats: run.genesis.roster.map(({ id }) =>
+          v.is(botNameSchema, session.nameOf(id)) && !group?.members.includes(id) ? null : id,
         ),
         replicas: bots.sessions.flatMap((member) =>
           member.run?.setting.cluster === cluster && voters.includes(member.id)

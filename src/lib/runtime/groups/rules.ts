@@ -67,6 +67,7 @@ export const groupDoor = (members: readonly MemberId[]): Door => ({
  */
 const freeConfigFields = [
   'genesis',
+  'seatNames',
   'next',
   'earlierClusters',
   'protocol',
@@ -118,7 +119,8 @@ export function isAllowedInGroup(
     ) &&
     (!genesis || isAsOrdered(genesis.genesis)) &&
     (!next ||
-      (isAsOrdered(next.draft) && isSame(without(['draft', 'bots'], next), { toHall: [] }))) &&
+      (isAsOrdered(next.draft) &&
+        isSame(without(['draft', 'seatNames', 'bots'], next), { toHall: [] }))) &&
     bots.every(({ id }) => !group.members.includes(id)) &&
     delegation.deputies.length === 0 &&
     (isSame(door, initialOpenDoor) || isSame(door, groupDoor(door.admitted)))

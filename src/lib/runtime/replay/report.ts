@@ -15,6 +15,7 @@ import {
 import { matchesRecordedEffect } from '#runtime/tab/replica/recorder.ts';
 import type { ReplayedIncarnation } from './replayed-incarnation.ts';
 import type { ReplayedRun } from './replay.ts';
+import { seatNamesInRun } from './seat-names.ts';
 
 /** How many characters of an effect the report shows, and how many of them precede the first difference. */
 const shownMax = 600;
@@ -89,7 +90,7 @@ export function replayReportOf({ run, incarnations }: ReplayedRun, code: string)
     steps,
     incarnations: all,
     gaps: [...describeRecordGaps(run), ...run.missing.map(describeMissingRecording)],
-    difference: different ? differenceReportOf(different, code) : null,
+    difference: different ? differenceReportOf(different, { run, incarnations }, code) : null,
   };
 }
 
@@ -128,13 +129,14 @@ function incarnationReportOf(
 
 function differenceReportOf(
   { head, difference }: ReplayedIncarnation,
+  replayed: Pick<ReplayedRun, 'run' | 'incarnations'>,
   code: string,
 ): DifferenceReport | null {
   if (!difference) return null;
   const { step, recorded, now } = difference;
   const named = (text: string): string =>
-    head.genesis.roster.reduce(
-      (all, { id, name }) => all.replaceAll(id, () => name),
+    [...seatNamesInRun(replayed, head.genesis)].reduce(
+      (all, [id, name]) => all.replaceAll(id, () => name),
       text.slice(0, comparedMax),
     );
   const time = new Date(recorded.at).toISOString().slice(11, 23);

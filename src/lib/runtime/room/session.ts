@@ -290,6 +290,7 @@ export class RoomSession implements RoomHandle {
       ...this.#sharedOptions(),
       signer: this.seat.signer,
       storage: this.storage,
+      nameOf: (id) => this.nameOf(id),
       broadcast: (message) => {
         if (!this.#isSecret) this.router.broadcast(message);
       },

@@ -14,10 +14,10 @@ export interface StoredFormat {
 
 export const storedFormats = {
   /** The format of a seat's IndexedDB database, and of the browser storage items whose keys contain the seat's id. */
-  seatDisk: { name: 'seat', version: 14 },
+  seatDisk: { name: 'seat', version: 15, oldest: 14 },
   /** A saved run. This version also covers runs within a workshop's file. */
-  savedRun: { name: 'saved run', version: 5, oldest: 3 },
-  transcript: { name: 'transcript', version: 3 },
+  savedRun: { name: 'saved run', version: 6, oldest: 3 },
+  transcript: { name: 'transcript', version: 4, oldest: 3 },
   /** A script in a URL. A digest says whether it plays the same. */
   scriptLink: { name: 'link', version: 9, oldest: 8 },
 } as const satisfies Record<string, StoredFormat>;

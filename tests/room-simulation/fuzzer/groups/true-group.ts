@@ -46,12 +46,13 @@ export class TrueGroup {
     this.run = run;
     this.#histories = histories;
     this.unseated = awake.filter(({ memberId }) => !roster.some(({ id }) => id === memberId));
-    this.seats = roster.map(({ id, name }) => {
+    this.seats = roster.map(({ id }) => {
+      const isBot = sessions.some((one) => one.run === run && one.nameOf(id).startsWith('Bot '));
       const session = sessions.find((one) => one.id === id);
       const core = cores.find((one) => one.id === id);
       return {
         id,
-        name: name.startsWith('Bot ') ? null : nameOnBoard(names?.nameOf(id) ?? ''),
+        name: isBot ? null : nameOnBoard(names?.nameOf(id) ?? ''),
         session,
         core,
         condition: session ? this.#conditionOf(session, core) : 'unknown',

@@ -90,9 +90,9 @@ export class StatusForger {
       );
     const member = this.#room.people.find(({ groups }) => groups?.place?.code === place.code);
     const isInside = member?.screen?.session.code === place.code;
-    const real = isInside && forgery !== 'false roster' ? member.screen?.session.run : null;
+    const real = isInside && forgery !== 'false roster' ? member.screen?.session : null;
     const seats =
-      real?.genesis.roster.map(({ id, name }) => (name.startsWith('Bot ') ? null : id)) ??
+      real?.run?.genesis.roster.map(({ id }) => (real.nameOf(id).startsWith('Bot ') ? null : id)) ??
       place.members.map(({ id }) => id);
     const convicted = [...seats.keys()];
     const replicas = convicted.map((seat) => ({

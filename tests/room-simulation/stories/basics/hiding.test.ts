@@ -1,13 +1,13 @@
 /** After a removal or a hiding, all screens show the same store, whenever they came (T6). */
 import { expect, test } from 'vitest';
 import type { RoomProtocolName } from '#protocols/registry.ts';
-import { saveTranscript } from '#ui/screens/saved-run/save-files.ts';
 import { present } from '../../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../../setup/suite-size.ts';
 import type { Person } from '../../person.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import { press, runCommand, runLoad, startNextEpoch } from '../helpers/actions.ts';
-import { sessionOf, traceOn, viewOf } from '../helpers/screen.ts';
+import { saveTranscript } from '../helpers/evidence.ts';
+import { sessionOf, traceOn } from '../helpers/screen.ts';
 import { expectOnScreens, inRoom, plainDevices } from '../helpers/story.ts';
 
 const entriesOn = ({ view }: Person): string[] =>
@@ -142,19 +142,10 @@ test('[T6] no file of what was signed has the name of a removed guest', () =>
   inRoom(
     async (room, [ana, ben, , dan]) => {
       await runCommand(room, dan, 'put RUDE = RUDE');
-      const { forensics, signedConfig } = sessionOf(ben);
-      let text = '';
-      void forensics.transcript(present(signedConfig)).then((saved) => (text = saved ?? ''));
+      expect(await saveTranscript(room, ben)).toContain('"Dan"');
       void room.facilitatorActions.remove(sessionOf(dan).id);
       await expectStore(room, [ana, ben], ['(hidden)=(hidden)']);
-      expect([text.includes('"Dan"'), text.includes('RUDE')]).toEqual([true, false]);
-      expect(saveTranscript(present(ben.screen))).toBe(false);
-      await expectOnScreens(
-        room,
-        [ben],
-        (one) => viewOf(one).header.problem.startsWith('Nothing was saved'),
-        true,
-      );
+      expect(await saveTranscript(room, ben)).not.toMatch(/"Dan"|RUDE/);
     },
     { protocol: 'pbft', people: plainDevices(4) },
   ));

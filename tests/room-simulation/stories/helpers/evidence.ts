@@ -1,6 +1,7 @@
 /** Reads what screens say about liars, and checks what they export. */
 import { expect } from 'vitest';
-import { checkTranscript, rosterNameOf } from '#runtime/replay/verify/transcript.ts';
+import { rosterNameOf } from '#runtime/replay/verify/genesis-line.ts';
+import { checkTranscript } from '#runtime/replay/verify/transcript.ts';
 import { present } from '../../../setup/present.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
@@ -28,16 +29,20 @@ export const evidenceOn = (viewer: Person): string[] =>
     .convictions.map(({ kind, name }) => `${kind}: ${name}`)
     .sort();
 
-/** Exports what was signed, as *Save what was signed* does, and checks it as `npm run synod -- verify` does. All lines must be valid. */
-export async function verifyTranscript(room: SimulatedRoom, owner: Person) {
+/** Exports what was signed, as *Save what was signed* does. */
+export function saveTranscript(room: SimulatedRoom, owner: Person): Promise<string> {
   const { forensics, configStore } = sessionOf(owner);
   let text: string | null = null;
   void forensics.transcript(present(configStore.newest)).then((saved) => (text = saved));
-  const saved = await waitFor(room, screenWaitMsMax, (): string | null => text);
-  const lines = saved.trimEnd().split('\n');
+  return waitFor(room, screenWaitMsMax, (): string | null => text);
+}
+
+/** Saves the transcript, and checks it as `npm run synod -- verify` does. All lines must be valid. */
+export async function verifyTranscript(room: SimulatedRoom, owner: Person) {
+  const lines = (await saveTranscript(room, owner)).trimEnd().split('\n');
   const { opening, problems, convictions, forks } = checkTranscript(lines);
   expect(problems).toEqual([]);
-  const named = (id: string): string => rosterNameOf(present(opening).genesis, id);
+  const named = (id: string): string => rosterNameOf(present(opening), id);
   return {
     lines: lines.length,
     convictions: convictions.map(({ kind, accused }) => `${kind}: ${named(accused)}`).sort(),

@@ -29,11 +29,7 @@ export const pbftGenesis: Genesis = {
   protocol: 'pbft',
   protocolVersion: protocols.pbft.version,
   profile: 'wifi',
-  roster: seats.map(({ id, publicKey }, i) => ({
-    id,
-    publicKey: bytesToHex(publicKey),
-    name: names[i] as string,
-  })),
+  roster: seats.map(({ id, publicKey }) => ({ id, publicKey: bytesToHex(publicKey) })),
   founder: replicaIdOfNumber(0),
   members: [],
   carried: null,
@@ -70,7 +66,9 @@ export function signedBySeat<B extends Statement>(
 export function signedGenesisLine(of: Genesis = pbftGenesis) {
   const publicKey = bytesToHex(facilitator.publicKey);
   const { version } = storedFormats.transcript;
-  return { version, genesis: of, publicKey, signature: signText(genesisText(of), facilitator) };
+  const signature = signText(genesisText(of), facilitator);
+  const named = of.roster.map(({ id }, i) => ({ id, name: names[i] }));
+  return { version, genesis: of, publicKey, signature, names: named };
 }
 
 export function buildTranscript({

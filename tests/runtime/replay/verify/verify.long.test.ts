@@ -284,6 +284,8 @@ if (isFullSize) {
       const { stdout, status } = run(buildTranscript({ certificates }));
       expect(stdout).toContain('FORK: lines 2 and 3 decide slot 1 differently');
       expect(stdout).toContain('the evidence names Caro, Dan');
+      expect(stdout).toContain('no signature covers the names');
+      expect(stdout).toContain(`${pbftGenesis.roster[3].publicKey} Dan`);
       expect(stdout).toMatch(/E2: Dan signed COMMIT for .{8} and .{8} in slot 1 of view 0/);
       expect(status).toBe(0);
     });

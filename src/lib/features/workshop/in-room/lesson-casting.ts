@@ -12,7 +12,7 @@ import {
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
 import { assignRoles, wipesDisks } from '#features/workshop/lessons/roles/assign-roles.ts';
-import { replacementNameOf } from './kept-names.ts';
+import { replacementNameOf } from '#runtime/room/moderation/kept-names.ts';
 import { SeatRotation } from './seat-rotation.ts';
 import type { WorkshopRoom } from './workshop-room.ts';
 

@@ -14,7 +14,7 @@ import {
 import type { OwnAudienceVotes, AudienceVote } from '#runtime/hall/content.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
 import { pollsOf } from '#features/workshop/lessons/lesson-run.ts';
-import { replacementNameOf } from './kept-names.ts';
+import { replacementNameOf } from '#runtime/room/moderation/kept-names.ts';
 
 /** The shortest interval between two writes of the ballots to disk, in ms. */
 export const ballotWriteIntervalMs = 500;

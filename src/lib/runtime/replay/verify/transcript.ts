@@ -30,7 +30,6 @@ import {
 import { protocolNamed } from '#protocols/registry.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import {
   verificationContextOf,
   type SignatureCheck,
@@ -377,9 +376,4 @@ class TranscriptChecker {
     }
     return forks;
   }
-}
-
-/** The display name of a member, or its id if it is not on the roster. */
-export function rosterNameOf(genesis: Genesis, id: string): string {
-  return genesis.roster.find((seat) => seat.id === id)?.name ?? id;
 }

@@ -65,6 +65,7 @@ export interface ForensicsOptions {
   readonly signer: HelloSigner;
   readonly platform: Pick<PagePlatform, 'crypto' | 'browserStorage'>;
   readonly storage: MemberStorage;
+  readonly nameOf: (id: MemberId) => string;
   readonly send: (to: MemberId, message: RoomMessage) => void;
   readonly broadcast: (message: RoomMessage) => void;
   readonly announce: (summary: GossipSummary) => void;
@@ -351,10 +352,11 @@ export class RoomForensics {
     const { roomConfig } = signed;
     if (!run || !archive || !roomConfig.genesis) return null;
     const testimony = (await run.machine?.testify(null)) ?? null;
-    const { self: replica } = this.#options;
+    const { self: replica, nameOf } = this.#options;
+    const names = roomConfig.genesis.genesis.roster.map(({ id }) => ({ id, name: nameOf(id) }));
     const own = (testimony?.certificates ?? []).map((votes) => ({ replica, votes }));
     const lines = transcriptLines({
-      genesis: { version: storedFormats.transcript.version, ...roomConfig.genesis },
+      genesis: { version: storedFormats.transcript.version, ...roomConfig.genesis, names },
       statements: [...(testimony?.statements ?? []), ...archive.grounds],
       certificates: [...own, ...(archive.fork?.sides ?? [])],
       evidence: archive.convictions,

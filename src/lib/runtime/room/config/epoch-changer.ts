@@ -27,6 +27,7 @@ import {
   usesAggregateSignatures,
   rosterProblem,
   type RosterSeat,
+  type SeatNames,
 } from '../epoch/genesis.ts';
 import { membersToGrant } from '../epoch/order-sender.ts';
 import type { RoomSession } from '../session.ts';
@@ -106,7 +107,7 @@ export class EpochChanger {
     const problem =
       rosterProblem(plan.protocol, roster.length, plan.switches) ??
       switchesProblem(plan.switches, protocolNamed(plan.protocol).switches) ??
-      shareKeysProblem(plan, roster);
+      shareKeysProblem(plan, roster, session);
     if (problem) return { ok: false, error: problem };
     const running = roomConfig.genesis?.genesis ?? null;
     const draft = draftOf({ ...plan, profile: pace }, roster, roomConfig, session);
@@ -123,7 +124,8 @@ export class EpochChanger {
       const bots = roster.flatMap(({ id }) =>
         roomConfig.bots.some((bot) => bot.id === id) ? id : [],
       );
-      const next = { draft: { ...draft, createdAt: running.createdAt }, bots, toHall };
+      const seatNames = seatNamesIn(session, draft);
+      const next = { draft: { ...draft, createdAt: running.createdAt }, seatNames, bots, toHall };
       await configStore.update((now) =>
         hasGenesis(now, running) ? withNextEpoch({ ...now, profile }, next) : {},
       );
@@ -148,11 +150,12 @@ export class EpochChanger {
   ): Promise<void> {
     const { id, configStore, seat } = this.#session;
     const signed = await signGenesis(genesis, seat.signer);
-    await configStore.updateWithDoor(({ roomConfig, door }) =>
-      hasGenesis(roomConfig, running)
-        ? withEpochStarted({ roomConfig: { ...roomConfig, profile }, door }, signed, id, toHall)
-        : {},
-    );
+    const seatNames = seatNamesIn(this.#session, genesis);
+    await configStore.updateWithDoor((now) => {
+      if (!hasGenesis(now.roomConfig, running)) return {};
+      const roomConfig = { ...now.roomConfig, profile, seatNames };
+      return withEpochStarted({ roomConfig, door: now.door }, signed, id, toHall);
+    });
   }
 
   #onRoomConfig({ roomConfig, before }: RoomConfigUpdate): void {
@@ -205,7 +208,7 @@ export class EpochChanger {
    */
   async #startNext(
     ended: Genesis,
-    { draft }: NextEpoch,
+    { draft, seatNames = [] }: NextEpoch,
     end: EpochEndReport | null,
   ): Promise<void> {
     const { id, configStore, seat } = this.#session;
@@ -215,9 +218,9 @@ export class EpochChanger {
     let hasBegun = false;
     await configStore.updateWithDoor((now) => {
       const isWanted = hasBegun || isSame(now.roomConfig.next?.draft, draft);
-      return isWanted && hasGenesis(now.roomConfig, ended)
-        ? withEpochStarted(now, signed, id, [])
-        : {};
+      if (!isWanted || !hasGenesis(now.roomConfig, ended)) return {};
+      const roomConfig = { ...now.roomConfig, seatNames };
+      return withEpochStarted({ roomConfig, door: now.door }, signed, id, []);
     });
     hasBegun = true;
   }
@@ -261,7 +264,7 @@ function draftOf(
     profile: plan.profile,
     roster: usesAggregateSignatures(plan.protocol, plan.switches)
       ? [...seats]
-      : seats.map(({ id, publicKey, name }) => ({ id, publicKey, name })),
+      : seats.map(({ id, publicKey }) => ({ id, publicKey })),
     founder,
     members: others.slice(0, initialMembersMax),
     ...thresholdKeysFor(plan.protocol, seats, randomBytes),
@@ -277,26 +280,27 @@ function draftOf(
 /** The roster entry for a member; `null` if this tab does not know the member's key. */
 function rosterSeat(session: RoomSession, id: MemberId): RosterSeat | null {
   const { run, roomConfig, seat, members, relays, id: own } = session;
-  const member = members.get(id);
-  const shareKey = member?.shareKey ? { shareKey: member.shareKey } : {};
   const known = [...(roomConfig?.next?.draft.roster ?? []), ...(run?.genesis.roster ?? [])];
   const seated = known.find((seat) => seat.id === id);
-  const name = session.nameOf(id);
-  if (seated) return { ...seated, name, ...shareKey };
-  const publicKey = id === own ? seat.signer.publicKey : relays.keyOf(id);
-  if (!publicKey) return null;
-  return { id, name, publicKey: bytesToHex(publicKey), ...shareKey };
+  const linkKey = id === own ? seat.signer.publicKey : relays.keyOf(id);
+  const publicKey = seated?.publicKey ?? (linkKey && bytesToHex(linkKey));
+  const shareKey = members.get(id)?.shareKey ?? seated?.shareKey;
+  return publicKey ? { id, publicKey, ...(shareKey && { shareKey }) } : null;
 }
+
+const seatNamesIn = (session: RoomSession, { roster }: Genesis): SeatNames =>
+  roster.map(({ id }) => ({ id, name: session.nameOf(id) }));
 
 /** An error message that names the seats without a required BLS key, or `null`. Their keys are already verified. */
 function shareKeysProblem(
   { protocol, switches }: EpochPlan,
   seats: readonly RosterSeat[],
+  session: RoomSession,
 ): string | null {
   if (!usesAggregateSignatures(protocol, switches)) return null;
   const without = seats.filter(({ shareKey }) => shareKey === undefined);
   if (without.length === 0) return null;
-  const names = without.map(({ name }) => name).join(', ');
+  const names = without.map(({ id }) => session.nameOf(id)).join(', ');
   return `These have not proved their BLS keys yet: ${names}. Try again, or use list certificates.`;
 }
 

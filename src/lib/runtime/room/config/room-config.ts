@@ -38,6 +38,7 @@ import {
   protocolNameSchema,
   publicKeySchema,
   type RosterSeat,
+  seatNamesSchema,
   switchNamesSchema,
 } from '../epoch/genesis.ts';
 import { activityConfigsSchemaOf, type Activity } from '../activity.ts';
@@ -77,6 +78,8 @@ export const epochSignerOf = ({ publicKey }: SignedGenesis): MemberId =>
 const nextEpochSchema = v.strictObject({
   /** The new epoch's genesis without `carried`. It is fixed in advance, so all facilitators sign the same genesis. */
   draft: genesisSchema,
+  /** The `seatNames` of the new epoch. */
+  seatNames: v.exactOptional(seatNamesSchema),
   /** The bots among the next epoch's seats. If the room config no longer lists one of them, that bot was removed. */
   bots: v.pipe(v.array(replicaIdSchema), v.maxLength(botsMax)),
   /** The members who move to the hall when this epoch begins. */
@@ -102,6 +105,8 @@ const roomConfigEntries = {
   seats: v.nullable(v.pipe(integerSchema, v.minValue(1), v.maxValue(limits.votersMax))),
   /** The running epoch; `null` in the lobby. */
   genesis: v.nullable(signedGenesisSchema),
+  /** The names that the running epoch's seats had at its start. From them a tab knows a seat that it has never met. */
+  seatNames: v.exactOptional(seatNamesSchema),
   /** The cluster ids of the epochs that have led to the running one, the newest last. */
   earlierClusters: v.pipe(v.array(shortDigestSchema), v.maxLength(earlierClustersMax)),
   /** How many other tabs have acknowledged the running epoch to its signer; 0 until counted, or if there is no deputy. */
@@ -367,12 +372,12 @@ async function rosterKeysProblem(
 ): Promise<string | null> {
   const checked = [...(known?.genesis?.genesis.roster ?? []), ...(known?.next?.draft.roster ?? [])];
   const unchecked = roster.filter((seat) => !checked.some((other) => isSame(seat, other)));
-  for (const { id, publicKey, name, shareKey } of unchecked) {
+  for (const { id, publicKey, shareKey } of unchecked) {
     const key = hexToBytes(publicKey);
     if (memberIdOf(key) !== id || !(await platform.crypto.isAcceptableKey(key)))
       return 'a roster whose ids are not those of its keys';
     const problem = shareKey && (await shareKeyProblem(publicKey, shareKey, platform.crypto));
-    if (problem) return `a roster with ${name}: ${problem}`;
+    if (problem) return `a roster with ${id}: ${problem}`;
   }
   return null;
 }

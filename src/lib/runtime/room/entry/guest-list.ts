@@ -6,6 +6,7 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
+import { namedRosterOf } from '../epoch/genesis.ts';
 import type { RoomSession } from '../session.ts';
 
 const recordKey = (code: string): string => `guests/${code}`;
@@ -56,12 +57,14 @@ export class GuestList {
   update(): void {
     const session = this.#session;
     const { members } = session;
-    const roster = session.run?.genesis.roster ?? [];
-    const seats = session.run?.membership.members ?? [];
+    const { run, roomConfig } = session;
+    const roster = run?.genesis.roster ?? [];
+    const seats = run?.membership.members ?? [];
     const { admitted, removed } = session.door;
     // Add the people whom the room config names: another facilitator may have met them before they went offline.
     if (session.isFacilitator) {
-      for (const { id, name } of roster) this.#noteAbsent(id, name);
+      const namedSeats = run ? namedRosterOf(run.genesis, roomConfig?.seatNames) : [];
+      for (const { id, name } of namedSeats) this.#noteAbsent(id, name);
       for (const id of [...seats, ...admitted, ...removed]) this.#noteAbsent(id, '');
     }
     const named = new Set([...roster.map(({ id }) => id), ...seats, ...admitted, ...removed]);

@@ -61,7 +61,8 @@ export const genesisSchema = v.pipe(
         v.strictObject({
           id: replicaIdSchema,
           publicKey: publicKeySchema,
-          name: nameSchema,
+          /** Only up to 0.7.0. All signatures of the epoch cover it, so it cannot be left out of a proof. */
+          name: v.exactOptional(nameSchema),
           /** The seat's BLS key. Present if and only if the protocol aggregates signatures. */
           shareKey: v.exactOptional(shareKeySchema),
         }),
@@ -118,6 +119,20 @@ export const genesisSchema = v.pipe(
 export type Genesis = v.InferOutput<typeof genesisSchema>;
 export type RosterSeat = Genesis['roster'][number];
 
+/** The names of a roster's seats. They stay outside the genesis, so that hiding one invalidates no signature. */
+export const seatNamesSchema = v.pipe(
+  v.array(v.strictObject({ id: replicaIdSchema, name: nameSchema })),
+  v.maxLength(limits.votersMax),
+);
+export type SeatNames = v.InferOutput<typeof seatNamesSchema>;
+
+/** The seats of `genesis` that have a name, in their order. A name in the genesis itself comes before `names`. */
+export const namedRosterOf = ({ roster }: Genesis, names: SeatNames = []): SeatNames =>
+  roster.flatMap(({ id, name: signed }) => {
+    const name = signed ?? names.find((one) => one.id === id)?.name;
+    return name === undefined ? [] : { id, name };
+  });
+
 /** What the facilitator signs. */
 export const genesisText = (genesis: Genesis): string =>
   `synod/genesis/1 ${canonicalJson(genesis)}`;
@@ -129,7 +144,7 @@ export const genesisDigest = (genesis: Genesis): string => sha256Hex(genesisText
 export const continuesEpoch = (genesis: Genesis, before: Genesis): boolean =>
   genesis.carried?.cluster === genesisDigest(before);
 
-/** Whether both have the same number, rules and seats. Two orders of one plan may differ in names and random keys. */
+/** Whether both have the same number, rules and seats. Two orders of one plan may differ in random keys. */
 export const isSameEpochPlan = (one: Genesis, other: Genesis): boolean =>
   isSame(planOf(one), planOf(other));
 

@@ -4,6 +4,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { isOnDoorList, type Door } from '#signaling/rules/signed-policy.ts';
 import { botNameSchema, type RoomConfig } from '../config/room-config.ts';
+import { namedRosterOf } from '../epoch/genesis.ts';
 import type { MemberDirectory } from '../member-directory.ts';
 import { type NameRecord, buildNameTable, unknownName } from './name-table.ts';
 import {
@@ -37,7 +38,8 @@ export interface ModerationRules extends ModerationConfig {
 const isUnlisted = ({ door, facilitators }: ModerationSource, id: MemberId): boolean =>
   door.allowListOnly === true && !isOnDoorList(door, id) && !facilitators.includes(id);
 
-const rosterOf = ({ genesis }: RoomConfig): readonly NameRecord[] => genesis?.genesis.roster ?? [];
+const rosterOf = ({ genesis, seatNames }: RoomConfig): readonly NameRecord[] =>
+  genesis ? namedRosterOf(genesis.genesis, seatNames) : [];
 
 /** A fingerprint that changes with each removal. */
 export const removalsOf = ({ door, roomConfig }: ModerationSource): string =>
@@ -192,8 +194,8 @@ export class Moderation {
     this.#returners = null;
     this.#hallGuests = this.hall.named;
     const roomConfigs = this.#rooms.flatMap(({ roomConfig }) => roomConfig ?? []);
-    // A bot that was removed keeps its seat, and its name in the roster, until the next epoch.
-    const seats = roomConfigs.flatMap(({ genesis }) => genesis?.genesis.roster ?? []);
+    // A bot that was removed keeps its seat, and its name in `seatNames`, until the next epoch.
+    const seats = roomConfigs.flatMap(rosterOf);
     const seatedBots = seats.filter(
       ({ id, name }) => v.is(botNameSchema, name) && !this.#isPerson(id),
     );

@@ -125,7 +125,6 @@ export class Anonymizer {
     const roster = genesis.roster.map(({ id, publicKey, shareKey }) => ({
       id: this.idOf(id),
       publicKey: zeroed(publicKey),
-      name: this.nameOf(id),
       ...(shareKey && { shareKey: zeroed(shareKey) }),
     }));
     return {

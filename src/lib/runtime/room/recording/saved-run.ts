@@ -39,6 +39,8 @@ export interface ExportedRecord {
   readonly omitted: ReadonlySet<SavedRunHeader['omitted'][number]>;
   /** The members whose names a player needs. */
   readonly members: ReadonlySet<MemberId>;
+  /** The name that the file may have for `id`, also if that member has left. */
+  nameOf(id: MemberId): string | undefined;
   /** Whether a line of a recording has something that the facilitator has hidden. */
   hides(line: SavedRunLine): boolean;
 }
@@ -103,7 +105,7 @@ export async function buildSavedRun(
         : { member, name, why },
     ),
     names: [...record.members].flatMap((id) => {
-      const name = anonymizer ? numbered(id) : session.moderation.names.get(id);
+      const name = anonymizer ? numbered(id) : record.nameOf(id);
       return name ? [[anonymizer?.idOf(id) ?? id, name] as const] : [];
     }),
     recordBytes: events.reduce((sum, { length }) => sum + length, 0),

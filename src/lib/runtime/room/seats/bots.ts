@@ -11,6 +11,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { periodicCheckSlackMs, type Clock } from '#runtime/platform/clock.ts';
 import type { ChannelSource } from '#runtime/mesh/channel.ts';
 import { MemberMultiplexer } from '#runtime/mesh/member-multiplexer.ts';
+import { namedRosterOf } from '../epoch/genesis.ts';
 import { botsMax, type RoomConfig } from '../config/room-config.ts';
 import type { RoomConfigUpdate } from '../config/config-store.ts';
 import { isSeatHeld } from '../entry/seat-claim.ts';
@@ -415,10 +416,11 @@ export class Bots {
   }
 
   #freeNames(count: number): readonly string[] {
-    const { run } = this.#person?.session ?? {};
+    const { run, roomConfig } = this.#person?.session ?? {};
+    const seats = run ? namedRosterOf(run.genesis, roomConfig?.seatNames) : [];
     const taken = new Set([
       ...this.#configuredBots().map(({ name }) => name),
-      ...(run?.genesis.roster.map(({ name }) => name) ?? []),
+      ...seats.map(({ name }) => name),
       ...this.#bots.map(({ seat }) => seat.name),
     ]);
     const names: string[] = [];

@@ -406,7 +406,7 @@ function genesisOf(
   const { nodes, newcomers, pace = 'fast', switches } = script.world;
   const roster = machines
     .slice(0, nodes - newcomers)
-    .map(({ self: id }, i) => ({ id, publicKey: '', name: endpointNameIn(script, i) }));
+    .map(({ self: id }) => ({ id, publicKey: '' }));
   const rules = { protocol: protocol.name as ProtocolName, protocolVersion: protocol.version };
   return {
     version: 1,

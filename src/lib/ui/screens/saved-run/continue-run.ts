@@ -15,6 +15,7 @@ import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
 import type { ReplayedIncarnation } from '#runtime/replay/replayed-incarnation.ts';
 import { inCausalOrder } from '#runtime/replay/causal-order.ts';
 import type { ReplayedRun } from '#runtime/replay/replay.ts';
+import { seatNamesInRun } from '#runtime/replay/seat-names.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { clusterSetup, scenarioOf } from '#ui/screens/alone/scenarios.ts';
 import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
@@ -58,7 +59,7 @@ export async function setupFromSavedRun(
       );
     }
   }
-  const names = new Map(genesis.roster.map(({ id, name }) => [id, name]));
+  const names = seatNamesInRun(replayed, genesis);
   for (const [id, { incarnation }] of newest)
     if (!names.has(id)) names.set(id, incarnation.head.name);
   const ids = [...names.keys()];

@@ -1,5 +1,12 @@
-/** Finds what the facilitator has hidden in data that has no tags: in proofs, and in the recordings of replicas. */
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+/** Finds what the facilitator has hidden in data that has no tags: in a genesis, and in the recordings of replicas. */
+import * as v from 'valibot';
+import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
+import { clientIdSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
+import { mapCommandTexts } from '#protocols/shared/contract/service/commands.ts';
+import { commandsIn } from '#runtime/host/message-summary.ts';
+import { botNameSchema } from '#runtime/room/config/room-config.ts';
+import { namedRosterOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import { replacementNameOf } from '#runtime/room/moderation/kept-names.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { HiddenTextSearch } from '#runtime/room/moderation/hidden-text-search.ts';
 import {
@@ -12,17 +19,13 @@ import { freeTextTag, replaceUntrustedTextTags } from '#ui/cluster/model/untrust
 const searchedCharactersMin = 6;
 const cachedMax = 65_536;
 
-/** `genesis` with the names that screens show in place of hidden ones; the same object if it has none. */
-export function withShownNames(genesis: Genesis, moderation: Moderation): Genesis {
-  const { given, drawn, removed } = moderation.rules;
-  const roster = genesis.roster.map((seat) => {
-    const { id } = seat;
-    const isOrdered = drawn !== null || removed.has(id) || given.some((one) => one.id === id);
-    const name = moderation.nameOf(id);
-    return isOrdered && name !== seat.name ? { ...seat, name } : seat;
-  });
-  return roster.every((seat, i) => seat === genesis.roster[i]) ? genesis : { ...genesis, roster };
-}
+/** What a file may say in place of `kept`, a name that `id` had earlier. Nobody hides the name of a bot. */
+export const shownNameOf = (moderation: Moderation, id: MemberId, kept: string): string =>
+  v.is(botNameSchema, kept) ? kept : (replacementNameOf(moderation, id) ?? kept);
+
+/** Whether `genesis` has a name that is now hidden. Only an epoch that began with 0.7.0 or earlier has names. */
+export const signsHiddenName = (genesis: Genesis, moderation: Moderation): boolean =>
+  namedRosterOf(genesis).some(({ id, name }) => shownNameOf(moderation, id, name) !== name);
 
 export class HiddenTexts {
   readonly #moderation: Moderation;
@@ -57,7 +60,20 @@ export class HiddenTexts {
     return isFound;
   }
 
-  /** Whether a string in `data` is hidden, or contains a hidden text. */
+  /**
+   * Notes the hidden texts in the commands that removed members have written or sent. No screen may ever have shown
+   * them: a trace has only the first command of a batch, and none of a message that was refused.
+   */
+  learnFromCommands(data: unknown): void {
+    if (!this.#moderation.rules.hasRemoved || typeof data !== 'object' || data === null) return;
+    const { from, client } = data as Readonly<Record<string, unknown>>;
+    const author = v.is(clientIdSchema, client) ? ownerOf(client) : from;
+    if (v.is(replicaIdSchema, author) && this.#moderation.isRemoved(author))
+      this.learnFrom(commandsIn(data).map((command) => mapCommandTexts(command, freeTextTag)));
+    else for (const part of Object.values(data)) this.learnFromCommands(part);
+  }
+
+  /** Whether a string in `data` is hidden, contains a hidden text, or may do so. */
   isIn(data: unknown): boolean {
     if (this.#known.size === 0 && this.#search.isEmpty) return false;
     if (typeof data === 'string') return this.#isInText(data);

@@ -5,6 +5,7 @@ import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
 import { messagesSentIn } from '#runtime/cluster/cluster-model.ts';
 import type { RecordedEvent } from '#runtime/cluster/record-format.ts';
 import { seatViewsOf } from '#runtime/cluster/seat-views.ts';
+import { namedRosterOf } from '#runtime/room/epoch/genesis.ts';
 import { unknownName } from '#runtime/room/moderation/name-table.ts';
 import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
@@ -70,7 +71,7 @@ export class PlaybackBuilder {
   add({ at, event }: RecordedEvent): void {
     this.#passUntil(at);
     if (event.type === 'epoch') {
-      for (const { id, name } of event.genesis.roster)
+      for (const { id, name } of namedRosterOf(event.genesis))
         if (!this.#names.has(id)) this.#names.set(id, name);
       this.#presenter = ClusterPresenter.after(this.#presenter, event, this.#options);
       this.#epochs.set(event.genesis.epoch, this.#presenter);

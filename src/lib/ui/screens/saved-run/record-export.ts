@@ -3,6 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSeatUpdate, type ClusterEvent } from '#runtime/cluster/cluster-events.ts';
 import type { ClusterRecord } from '#runtime/cluster/cluster-record.ts';
 import { recordLineOf } from '#runtime/cluster/record-format.ts';
+import { namedRosterOf } from '#runtime/room/epoch/genesis.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import type { Anonymizer } from '#runtime/room/recording/anonymizer.ts';
 import type { SavedRunHeader, SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
@@ -11,7 +12,7 @@ import {
   createTextFilter,
   type UntrustedTextFilter,
 } from '#ui/cluster/model/untrusted/text-filter.ts';
-import { HiddenTexts, withShownNames } from './hidden-texts.ts';
+import { HiddenTexts, shownNameOf, signsHiddenName } from './hidden-texts.ts';
 import { RecordAnonymizer } from './record-anonymizer.ts';
 
 /** Whether a tab has come late, if it sees `event` before any other steps. */
@@ -30,8 +31,10 @@ export class RecordExport implements ExportedRecord {
   readonly #hidden: HiddenTexts;
   /** The epochs in which a screen would show a hidden text. Their messages may hold it in any encoding. */
   readonly #tainted = new Set<number>();
+  /** The last name that the record has for each seat. */
+  readonly #names = new Map<MemberId, string>();
   #epoch = 0;
-  /** Whether a name in the genesis was replaced. The signatures cover the genesis, so no proof can then be checked. */
+  /** Whether an old genesis has lost its names. The signatures cover them, so no proof can then be checked. */
   #isRenamed = false;
 
   constructor(record: ClusterRecord, moderation: Moderation) {
@@ -56,8 +59,13 @@ export class RecordExport implements ExportedRecord {
         if ((isAfterGap && lastAt === null) || isLate) this.omitted.add('beginning');
         isAfterGap = false;
         lastAt = at;
-        if (!this.#counts(event)) continue;
-        const shown = anonymous ? await anonymous.event(event) : this.#shown(event);
+        if (!this.#counts(event)) {
+          // Only the removed seat may have reported a text that others have in their recordings.
+          this.#hidden.learnFrom(event);
+          continue;
+        }
+        const unnamed = this.#takeNames(event);
+        const shown = anonymous ? await anonymous.event(unnamed) : this.#shown(unnamed);
         if (shown) lines.push(recordLineOf({ at, event: shown }));
         else this.omitted.add('proofs');
       }
@@ -65,10 +73,16 @@ export class RecordExport implements ExportedRecord {
     }
   }
 
+  nameOf(id: MemberId): string | undefined {
+    const kept = this.#names.get(id);
+    return this.#moderation.names.get(id) ?? (kept && shownNameOf(this.#moderation, id, kept));
+  }
+
   hides(line: SavedRunLine): boolean {
+    if (line.type === 'step') this.#hidden.learnFromCommands(line.event);
     if (line.type !== 'life') return this.#hidden.isIn(line);
     const { genesis, base, source } = line;
-    const isRenamed = withShownNames(genesis, this.#moderation) !== genesis;
+    const isRenamed = signsHiddenName(genesis, this.#moderation);
     return isRenamed || this.#tainted.has(genesis.epoch) || this.#hidden.isIn([base, source]);
   }
 
@@ -79,16 +93,31 @@ export class RecordExport implements ExportedRecord {
     return !isReport || !this.#moderation.rules.removed.has(event.from);
   }
 
+  /** Notes the names in `event` for the first line of the file, and returns it without those that nothing signs. */
+  #takeNames(event: ClusterEvent): ClusterEvent {
+    if (event.type === 'epoch') {
+      for (const { id } of event.genesis.roster) this.members.add(id);
+      for (const { id, name } of namedRosterOf(event.genesis)) this.#names.set(id, name);
+    }
+    if (event.type !== 'tab') return event;
+    const { name, ...unnamed } = event;
+    if (name) this.#names.set(event.from, name);
+    return unnamed;
+  }
+
   /** `event` as a screen would show it; `null` for a proof that cannot be shown. */
   #shown(event: ClusterEvent): ClusterEvent | null {
     if (event.type === 'epoch') {
-      const genesis = withShownNames(event.genesis, this.#moderation);
+      const { genesis } = event;
       this.#epoch = genesis.epoch;
-      this.#isRenamed = genesis !== event.genesis;
-      return { ...event, genesis };
+      this.#isRenamed = signsHiddenName(genesis, this.#moderation);
+      if (!this.#isRenamed) return event;
+      const roster = genesis.roster.map(({ name: _name, ...seat }) => seat);
+      return { ...event, genesis: { ...genesis, roster } };
     }
+    // A statement has no typed text, only digests. Hiding a text that equals a part of one must not undo a proof.
     if (event.type === 'convicted' || event.type === 'forked')
-      return this.#isRenamed || this.#hidden.isIn(event) ? null : event;
+      return this.#isRenamed ? null : event;
     if (this.#hidden.learnFrom(event)) this.#tainted.add(this.#epoch);
     return this.#filter(event);
   }

@@ -7,7 +7,7 @@ import {
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
 import type { ClusterRecord } from '#runtime/cluster/cluster-record.ts';
-import { withShownNames } from './hidden-texts.ts';
+import { signsHiddenName } from './hidden-texts.ts';
 import { RecordExport } from './record-export.ts';
 
 interface TranscriptSource {
@@ -16,15 +16,15 @@ interface TranscriptSource {
 }
 
 /**
- * Saves what was signed in this epoch, for `npm run synod -- verify`. Statements have only digests of commands. But each
- * signature covers the genesis with its names, so no file can omit a hidden one. Then it says so, and returns `false`.
+ * Saves what was signed in this epoch, for `npm run synod -- verify`. Statements have only digests of commands. If the
+ * genesis is of 0.7.0 or earlier, and has a name that is now hidden, it says so and returns `false`.
  */
 export function saveTranscript(screen: TranscriptSource): boolean {
   const { signedConfig, moderation } = screen.session;
   const genesis = signedConfig?.roomConfig.genesis?.genesis;
-  if (genesis && withShownNames(genesis, moderation) !== genesis) {
+  if (genesis && signsHiddenName(genesis, moderation)) {
     screen.setProblem(
-      'Nothing was saved: each signature of this epoch covers a name that is now hidden. You can save the next epoch.',
+      'Nothing was saved: this epoch began in an older Synod, so its signatures cover a name that is now hidden. You can save the next epoch.',
     );
     return false;
   }

@@ -4,7 +4,7 @@ import type { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import type { LessonRecord } from '#features/workshop/lessons/messages.ts';
 import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import type { WorkshopResults } from '#features/workshop/in-room/earlier-workshops.ts';
-import { replacementNameOf } from '#features/workshop/in-room/kept-names.ts';
+import { replacementNameOf } from '#runtime/room/moderation/kept-names.ts';
 import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
 import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';

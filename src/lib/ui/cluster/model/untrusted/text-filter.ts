@@ -2,11 +2,12 @@
  * The moderation filter through which all names, keys and values reach a room's screen. It replaces their tags
  * (text-tags.ts) with the text. A text is shown or hidden whole: it is hidden if it contains one that the facilitator
  * has hidden or, after a removal, if a removed guest may have written some of it. Text that the room writes
- * automatically is exempt from this second rule.
+ * automatically, and the protocols' own words, are exempt from this second rule.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { sanitizeInline, shorten } from '#protocols/shared/contract/display/words.ts';
+import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import { indexedTextCharactersMax } from '#runtime/room/moderation/writer-index.ts';
 import { withoutStackedMarks } from '#signaling/rules/names.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
@@ -16,6 +17,7 @@ import {
 } from '#runtime/room/moderation/hidden-text-search.ts';
 import { mapParts } from '#ui/base/kit/map-parts.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
+import { isProtocolWord } from './protocol-words.ts';
 import {
   hasUntrustedTextTags,
   replaceUntrustedTextTags,
@@ -117,8 +119,9 @@ class Filter {
   #text(text: string): string {
     const at = this.#found.get(text) ?? this.#search.indexIn(text);
     if (!this.#search.isEmpty) this.#found.set(text, at);
-    if ((at >= 0 && at < safeCharactersMax) || this.#moderation.lacksWriter(text))
-      return hiddenTextPlaceholder;
+    if (at >= 0 && at < safeCharactersMax) return hiddenTextPlaceholder;
+    const isDoubtful = this.#moderation.lacksWriter(text);
+    if (isDoubtful && !isSampleText(text) && !isProtocolWord(text)) return hiddenTextPlaceholder;
     // Writers are known only for the beginning of a long text, and a report cuts it off, maybe within a hidden one.
     const mayGoOn = this.#rules.hasRemoved
       ? text.length >= indexedTextCharactersMax

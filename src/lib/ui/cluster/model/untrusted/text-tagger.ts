@@ -3,7 +3,7 @@
  * where that text is (`contract/display/untrusted-text.ts`).
  */
 import type * as v from 'valibot';
-import { protocolNamed, type RoomProtocolName, roomProtocolNames } from '#protocols/registry.ts';
+import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type {
   HistoryOperation,
   HistoryVerdict,
@@ -22,7 +22,8 @@ import type {
 } from '#runtime/room/moderation/writer-index.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import { markVerbatim } from './mark-verbatim.ts';
-import { schemaLiteralsOf, mapUntrustedText } from './schema-walk.ts';
+import { isProtocolWord } from './protocol-words.ts';
+import { mapUntrustedText } from './schema-walk.ts';
 import { freeTextTag } from './text-tags.ts';
 
 type StoreEvent = Extract<SessionEvent, { type: 'store' }>;
@@ -39,14 +40,6 @@ function traceSchemaOf(protocol: RoomProtocolName) {
   const schema = traceSchemas.get(protocol) ?? traceBatchSchema(protocolNamed(protocol));
   traceSchemas.set(protocol, schema);
   return schema;
-}
-
-let protocolWords: ReadonlySet<unknown> | undefined;
-
-/** Whether `text` is a literal in some protocol's message schema, such as `pre-commit`. */
-function isProtocolWord(text: string): boolean {
-  protocolWords ??= schemaLiteralsOf(roomProtocolNames.map((name) => protocolNamed(name).message));
-  return protocolWords.has(text);
 }
 
 export class UntrustedTextTagger {

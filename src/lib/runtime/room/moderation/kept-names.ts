@@ -1,8 +1,8 @@
-/** A workshop keeps the names of players and voters who have left. A facilitator may hide such a name later. */
+/** A workshop and a record keep the names of people who have left. A facilitator may hide such a name later. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Moderation } from '#runtime/room/moderation/moderation.ts';
-import { removedGuestName } from '#runtime/room/moderation/name-table.ts';
-import { randomNameFor } from '#runtime/room/moderation/random-names.ts';
+import type { Moderation } from './moderation.ts';
+import { removedGuestName } from './name-table.ts';
+import { randomNameFor } from './random-names.ts';
 
 /** The name that replaces the one that `id` typed, also if this tab has never met `id`; `undefined` if none does. */
 export function replacementNameOf(

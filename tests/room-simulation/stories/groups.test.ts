@@ -1,6 +1,8 @@
 /** A room splits into groups at any time. Each is a cluster that the wall shows, and one press brings everybody back. */
 import { describe, expect, test } from 'vitest';
 import { roomProtocolNames } from '#protocols/registry.ts';
+import { searchFingerprintOf } from '#runtime/room/moderation/hidden-text-search.ts';
+import { hiddenTextsMax } from '#runtime/hall/group-limits.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
@@ -99,6 +101,15 @@ describe.each(bySuiteSize({ quick: ['hall'], full: ['hall', 'links'] }))('over t
       await expectCommittingGroups(room, [2, 3]);
       await expectOnScreens(room, [first, third], hasKey('rude'), false);
       expect(rude.place).toMatchObject({ notice: 'removed' });
+    }));
+
+  test('a full list of hidden texts reaches the group', () =>
+    inGroups(async (room, [first, second]) => {
+      await writeKey(room, first, 'rude', screenWaitMsMax);
+      await expectOnScreens(room, [second], hasKey('rude'), true);
+      const texts = Array.from({ length: hiddenTextsMax }, (_, i) => (i ? `junk ${i}.` : 'rude'));
+      void room.facilitatorActions.hide(texts.map(searchFingerprintOf), true);
+      await expectOnScreens(room, [first, second], hasKey('rude'), false);
     }));
 
   test('a group outlives its first member, and is formed anew once it stops', () =>

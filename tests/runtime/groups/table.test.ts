@@ -70,6 +70,19 @@ describe('the gathering', () => {
   });
 });
 
+test('a group that cannot list another former member begins again, and forgets none before', () => {
+  const { editor, group } = drawn(6, [3, 3]);
+  const { code } = group(1);
+  const passThrough = (id: MemberId) => {
+    editor.move(id, 1);
+    editor.remove(id);
+  };
+  for (let i = 0; i < groupLimits.formerMax; i++) passThrough(r(100 + i));
+  expect([group(1).code, group(1).former[0]]).toEqual([code, r(100)]);
+  passThrough(r(99));
+  expect(group(1).code).not.toBe(code);
+});
+
 describe('an experiment', () => {
   const plan = { protocol: 'raft', experiment: 'raft-liar' } as const;
   const doneWith = (hasEffect: boolean): Trial => ({

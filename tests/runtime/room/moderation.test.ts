@@ -3,7 +3,15 @@ import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { nameSkeletonsOf } from '#signaling/rules/names.ts';
 import { removedGuestName } from '#runtime/room/moderation/name-table.ts';
-import { assignRandomNames, renameMember } from '#runtime/room/moderation/moderation-config.ts';
+import {
+  addProxy,
+  allTextsFingerprint,
+  assignRandomNames,
+  moderationEntriesMax,
+  renameMember,
+  showTypedNames,
+  transferName,
+} from '#runtime/room/moderation/moderation-config.ts';
 import { r, roster } from '../../protocols/fixtures/ids.ts';
 import { ModerationFixture } from './moderation-fixture.ts';
 
@@ -57,6 +65,41 @@ describe('the facilitator', () => {
     expect(room.moderation.nameOf(eve)).toBe('Maple');
     room.order(renameMember(eve, null));
     expect(room.moderation.nameOf(eve)).toBe('Eve');
+  });
+
+  test('[T6] renames more people than the room can list, and no typed name returns', () => {
+    const people = roster(moderationEntriesMax + 2);
+    const room = new ModerationFixture(
+      Object.fromEntries(people.map((id, i) => [id, `RUDE ${i}`])),
+    );
+    for (const [i, id] of people.entries()) room.order(renameMember(id, `Guest ${i}`));
+    room.order(showTypedNames);
+    expect(room.namesOf(...people).join()).not.toContain('RUDE');
+    expect(room.namesOf(...people).at(-1)).toBe(`Guest ${people.length - 1}`);
+  });
+
+  test.each([true, false])(
+    '[T6] passes a given name on, and the typed one stays hidden; first device present: %s',
+    (present) => {
+      const room = new ModerationFixture({ [eve]: 'RUDE', [ana]: 'Eve 2', [ben]: 'Eve 3' });
+      room.members.note(eve, { present });
+      room.order(renameMember(eve, 'Maple'));
+      for (const change of [
+        transferName(eve, ana, 'Maple'),
+        renameMember(ana, 'Otter'),
+        transferName(ana, ben, 'Otter'),
+      ]) {
+        room.order(change);
+        expect(room.moderation.nameOf(eve)).not.toBe('RUDE');
+      }
+    },
+  );
+
+  test('[T6] forgets no proxy of the hall, and hides all texts if there are too many', () => {
+    const room = new ModerationFixture({});
+    for (const id of roster(100)) room.order(addProxy(id));
+    expect(room.moderation.rules.proxies[0]).toEqual({ id: ana });
+    expect(room.moderation.rules.hidden).toEqual([allTextsFingerprint]);
   });
 
   test('[T6] lets the room draw names: distinct, the same on all screens, and stable', () => {

@@ -170,16 +170,19 @@ export class GroupTableEditor {
     return null;
   }
 
-  /** Removes `id` from its group. If it was the founder (the first member), the group is re-formed. */
+  /**
+   * Removes `id` from its group. If it was the founder (the first member), the group is re-formed. So is a group that
+   * cannot list another former member, because it could no longer hide that one's name and values.
+   */
   remove(id: MemberId): void {
     const group = this.groupOf(id);
     if (!group) return;
     const wasFirst = group.members[0]?.id === id;
     group.members = group.members.filter((one) => one.id !== id);
-    group.former = [...group.former, id].slice(-formerMax);
+    group.former = [...group.former, id];
     this.#groupOf.delete(id);
     this.table.version++;
-    if (wasFirst) this.form(group);
+    if (wasFirst || group.former.length > formerMax) this.form(group);
     this.#count();
   }
 

@@ -18,6 +18,9 @@ export const groupLimits = {
   nameCharactersMax: 16,
 } as const;
 
+/** The most texts that a room lists as hidden. In a split room, the list also travels in each state of the hall. */
+export const hiddenTextsMax = 1_024;
+
 export const perSeat = <S extends v.GenericSchema>(item: S) =>
   v.pipe(v.array(item), v.maxLength(groupLimits.seatsMax));
 export const seatIndexSchema = v.pipe(integerSchema, v.maxValue(groupLimits.seatsMax - 1));

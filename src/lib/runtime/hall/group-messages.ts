@@ -15,7 +15,13 @@ import {
   wordIndexSchema,
   wordPairSchema,
 } from './experiment-messages.ts';
-import { groupLimits, groupNumberSchema, perSeat, seatIndexSchema } from './group-limits.ts';
+import {
+  groupLimits,
+  groupNumberSchema,
+  hiddenTextsMax,
+  perSeat,
+  seatIndexSchema,
+} from './group-limits.ts';
 
 type Of<S extends v.GenericSchema> = DeepReadonly<v.InferOutput<S>>;
 
@@ -47,7 +53,7 @@ export const groupOrderSchema = v.strictObject({
   /** The next three fields are copied from the big room's config. An experiment always allows its lies. */
   lies: v.boolean(),
   recorded: v.boolean(),
-  hidden: v.pipe(v.array(textSchema(16)), v.maxLength(256)),
+  hidden: v.pipe(v.array(textSchema(16)), v.maxLength(hiddenTextsMax)),
 });
 export type GroupOrder = Of<typeof groupOrderSchema>;
 

@@ -34,7 +34,7 @@ const frameKB = meshLimits.frameBytesMax / 1_000;
 /** The guard's rule for each type of room message: who may send it, its size and rate limits, and its route. */
 export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>> = {
   // The room and its people. A tab describes itself at most twice a second, and its device every two seconds.
-  roomConfig: { from: all, kB: 256, rate: [20, 1_000], travels: 'onward' },
+  roomConfig: { from: all, kB: 280, rate: [20, 1_000], travels: 'onward' },
   member: { from: all, kB: 12, rate: [8, 50], travels: 'newest' },
   pairRequest: { from: all, kB: 0.1, rate: [4, 1], travels: 'to one' },
   // The founder answers every `pairRequest`, so this limit is twice that of requests.

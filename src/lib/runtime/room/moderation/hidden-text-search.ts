@@ -4,7 +4,7 @@
  */
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { isSampleText } from '#runtime/controls/sample-commands.ts';
-import { textFingerprintOf } from './moderation-config.ts';
+import { allTextsFingerprint, textFingerprintOf } from './moderation-config.ts';
 import { truncateText } from './writer-index.ts';
 
 /** A text is searched by its first characters, so that it is also found where a log has cut it off. */
@@ -44,6 +44,11 @@ export class HiddenTextSearch {
 
   get isEmpty(): boolean {
     return this.#fingerprints.size === 0;
+  }
+
+  /** Whether the list has overflowed. Any text that a person has typed may then be a hidden one. */
+  get hidesAll(): boolean {
+    return this.#fingerprints.has(allTextsFingerprint);
   }
 
   /** Whether `text` is hidden as it stands. */

@@ -6,18 +6,26 @@ import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
+import { hiddenTextsMax } from '#runtime/hall/group-limits.ts';
 import { truncateText } from './writer-index.ts';
 
-/** The most entries in each list. A guest can create keys and values for free, and a room config must stay small. */
+// A guest can create identities and texts for free, and a room config must stay small. So each list has a limit. A full
+// list must not show again what it has hidden: it hides more instead, for good.
+
+/** The most names that are given, and the most places in the order of drawing. */
 export const moderationEntriesMax = 256;
+/** The most facilitators who have written for the hall in the life of a room. */
+const proxiesMax = 64;
 
 /** The most texts in one review. It equals the number of keys and values that a screen shows of the store. */
 export const reviewedTextsMax = 400;
-/** The most proxies, and the most reviews, in a room config: twice the maximum number of deputies. */
+/** The most reviews in a room config: twice the maximum number of deputies. */
 const facilitatorsMax = 8;
 
 const fingerprintDigits = 16;
 const fingerprintSchema = v.pipe(v.string(), v.length(fingerprintDigits), v.hexadecimal());
+/** Stands in `hidden` for all texts that people have typed, once a list has overflowed. */
+export const allTextsFingerprint = '0'.repeat(fingerprintDigits);
 const upToMax = <T>(item: v.GenericSchema<unknown, T>) =>
   v.pipe(v.array(item), v.maxLength(moderationEntriesMax));
 
@@ -47,12 +55,14 @@ export const moderationConfigSchema = v.strictObject({
   ),
   /** The order in which people get random names; `null` if they keep the names that they typed. */
   drawn: v.nullable(upToMax(replicaIdSchema)),
+  /** Set once `given` has overflowed. Names then stay drawn, or a name that was replaced would return. */
+  isDrawnForGood: v.exactOptional(v.literal(true)),
   /** Keys and values that no screen shows, by their fingerprints (hidden-text-search.ts), oldest first. */
-  hidden: upToMax(fingerprintSchema),
+  hidden: v.pipe(v.array(fingerprintSchema), v.maxLength(hiddenTextsMax)),
   /** The facilitators who have written for the hall: see proxy-log.ts. Only configs that 0.6.0 signed have `vouched`. */
   proxies: v.pipe(
     v.array(v.strictObject({ id: replicaIdSchema, vouched: v.exactOptional(reviewedSchema) })),
-    v.maxLength(facilitatorsMax),
+    v.maxLength(proxiesMax),
   ),
   reviews: v.exactOptional(v.pipe(v.array(textReviewSchema), v.maxLength(facilitatorsMax))),
   /** Whether big screens show an empty page. */
@@ -75,22 +85,41 @@ export const textFingerprintOf = (text: string): string =>
 /** A change to the moderation config: a function that returns the fields to update. */
 export type ModerationChange = (before: ModerationConfig) => Partial<ModerationConfig>;
 
+/** Sets `given`. If it has to forget its oldest names, all who have no given name get a drawn one. */
+function withGivenNames(
+  { drawn }: ModerationConfig,
+  given: ModerationConfig['given'],
+): Partial<ModerationConfig> {
+  if (given.length <= moderationEntriesMax) return { given };
+  const forgotten = given.slice(0, -moderationEntriesMax).map(({ id }) => id);
+  return {
+    given: given.slice(-moderationEntriesMax),
+    drawn: drawn ?? forgotten,
+    isDrawnForGood: true,
+  };
+}
+
 /** Gives a member a name. `null` restores the person's own name. */
 export const renameMember =
   (id: MemberId, name: string | null): ModerationChange =>
-  ({ given }) => {
-    const others = given.filter((one) => one.id !== id);
-    return {
-      given: name === null ? others : [...others, { id, name }].slice(-moderationEntriesMax),
-    };
+  (before) => {
+    const own = before.given.find((one) => one.id === id);
+    const others = before.given.filter((one) => one !== own);
+    return withGivenNames(before, name === null ? others : [...others, { ...own, id, name }]);
   };
 
 /** Declares `id` to be the same person as the member `was`. It inherits that member's `name`, votes and score. */
 export const transferName =
   (was: MemberId, id: MemberId, name: string): ModerationChange =>
-  ({ given }) => {
-    const others = given.filter((one) => one.id !== id && one.id !== was);
-    return { given: [...others, { id, name, was }].slice(-moderationEntriesMax) };
+  (before) => {
+    const others = before.given.filter((one) => one.id !== id && one.id !== was);
+    const isNamed = (member: MemberId): boolean =>
+      [id, was, ...others.map((one) => one.id)].includes(member);
+    // The devices before those two keep their given names, or their typed ones would return.
+    const earlier = before.given.flatMap((one) =>
+      one.was && !others.includes(one) && !isNamed(one.was) ? { id: one.was, name: one.name } : [],
+    );
+    return withGivenNames(before, [...others, ...earlier, { id, name, was }]);
   };
 
 /** Draws names for those of `people` who have none yet. Everybody else keeps the name that they drew. */
@@ -100,19 +129,27 @@ export const assignRandomNames =
     drawn: [...new Set([...(drawn ?? []), ...people])].slice(0, moderationEntriesMax),
   });
 
+export const showTypedNames: ModerationChange = ({ isDrawnForGood }) =>
+  isDrawnForGood ? {} : { drawn: null };
+
 export const hideTexts =
   (fingerprints: readonly string[]): ModerationChange =>
-  ({ hidden }) => ({
-    hidden: [...new Set([...hidden, ...fingerprints])].slice(-moderationEntriesMax),
-  });
+  ({ hidden }) => {
+    const all = [...new Set([...hidden, ...fingerprints])];
+    const hidesAll = all.length > hiddenTextsMax || all.includes(allTextsFingerprint);
+    return { hidden: hidesAll ? [allTextsFingerprint] : all };
+  };
 
 /** Lists `id` as a proxy that writes for the hall. */
 export const addProxy =
   (id: MemberId): ModerationChange =>
-  ({ proxies }) =>
-    proxies.some((one) => one.id === id)
-      ? {}
-      : { proxies: [...proxies, { id }].slice(-facilitatorsMax) };
+  ({ proxies }) => {
+    if (proxies.some((one) => one.id === id)) return {};
+    // A forgotten proxy would count as the writer of all that it wrote for removed guests.
+    return proxies.length < proxiesMax
+      ? { proxies: [...proxies, { id }] }
+      : { hidden: [allTextsFingerprint] };
+  };
 
 /** Replaces the review of one facilitator. */
 export const setReview =

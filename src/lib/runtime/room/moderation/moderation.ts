@@ -234,6 +234,7 @@ export class Moderation {
     this.#rules = {
       given: all.flatMap(({ given }) => given),
       drawn: drawing?.drawn ?? null,
+      ...(all.some(({ isDrawnForGood }) => isDrawnForGood) && { isDrawnForGood: true }),
       hidden: all.flatMap(({ hidden }) => hidden),
       blank: all.some(({ blank }) => blank),
       proxies: all.flatMap(({ proxies }) => proxies),

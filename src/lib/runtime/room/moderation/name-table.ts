@@ -73,11 +73,14 @@ export function buildNameTable(sources: NameSources): ReadonlyMap<MemberId, stri
   }
   const known = typed.filter(({ name }) => name !== '');
   if (drawn === null) {
+    // An earlier device that is still present gets a drawn name, because the facilitator may have replaced its typed one.
+    const replaced = new Set(given.map(({ was }) => was));
+    const own = known.filter(({ id }) => !replaced.has(id));
     // A person who is gone does not block the name: after a wiped disk, that person comes back with a new key.
-    for (const { id, name, present } of known) {
+    for (const { id, name, present } of own) {
       if (!present && !table.has(id) && !taken.has(name)) table.set(id, name);
     }
-    for (const { id, name } of known) if (!table.has(id) && !taken.has(name)) assign(id, name);
+    for (const { id, name } of own) if (!table.has(id) && !taken.has(name)) assign(id, name);
   }
   const without = known.map(({ id }) => id).filter((id) => !table.has(id));
   // Everybody in `drawn` reserves a random name, even if it is unused, so a removal changes nobody else's name.

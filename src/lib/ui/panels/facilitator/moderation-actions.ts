@@ -8,6 +8,7 @@ import {
   hideTexts,
   transferName,
   renameMember,
+  showTypedNames,
   unhideTexts,
 } from '#runtime/room/moderation/moderation-config.ts';
 import type { ReturningMember } from '#runtime/room/moderation/second-device.ts';
@@ -73,7 +74,7 @@ export function moderationActionsOf({ facilitator, session, hall }: JoinedRoom):
     },
     drawNames(drawn) {
       const people = members.present().map(({ id }) => id);
-      return facilitator.moderate(drawn ? assignRandomNames(people) : () => ({ drawn: null }));
+      return facilitator.moderate(drawn ? assignRandomNames(people) : showTypedNames);
     },
     written: () => hideableTextsOf(moderation, session.id),
     hide: (fingerprints, hidden) =>

@@ -23,7 +23,7 @@
     readonly onClose: () => void;
   }
   const { view, actions, isOnWall, onClose }: Props = $props();
-  const { isBlank, isDrawn, hidden } = $derived(view.people);
+  const { isBlank, isDrawn, isDrawnForGood, hidden } = $derived(view.people);
   const { hall } = $derived(view);
   const hasHall = $derived(hall.isOpen || hall.count > 0);
   /** Omits members who have moved to the hall, because the hall's list shows them. */
@@ -79,9 +79,15 @@
     <button class={{ primary: isBlank }} type="button" onclick={() => actions.blankWall(!isBlank)}>
       <Icon name="screen" /><Text value={isBlank ? 'Show the wall' : 'Blank the wall'} />
     </button>
-    <button class={{ primary: isDrawn }} type="button" onclick={() => actions.drawNames(!isDrawn)}>
-      <Icon name="epoch" /><Text value={isDrawn ? 'Show typed names' : 'Draw all names'} />
-    </button>
+    {#if !isDrawnForGood}
+      <button
+        class={{ primary: isDrawn }}
+        type="button"
+        onclick={() => actions.drawNames(!isDrawn)}
+      >
+        <Icon name="epoch" /><Text value={isDrawn ? 'Show typed names' : 'Draw all names'} />
+      </button>
+    {/if}
     {#if view.door?.mayCallRoll}
       <button
         type="button"
@@ -112,6 +118,12 @@
         <span class="soft number"><Text value={counts.join(', ')} /></span>
       </h3>
       <p class="small soft">Removal hides the name and all they wrote.</p>
+      {#if isDrawnForGood}
+        <p class="small soft">
+          You have renamed more people than this room can list, so it draws all other names from now
+          on.
+        </p>
+      {/if}
       <ul>
         {#each rows as person (person.id)}
           <PersonRow {person} move={moveOf(person)} {actions} isMasked={isMasked && !isDrawn} />

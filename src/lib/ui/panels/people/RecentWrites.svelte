@@ -1,5 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { hiddenTextsMax } from '#runtime/hall/group-limits.ts';
+  import { allTextsFingerprint } from '#runtime/room/moderation/moderation-config.ts';
   import type { ModerationActions } from '#ui/panels/facilitator/moderation-actions.ts';
   import { hiddenTextPlaceholder } from '#ui/cluster/model/untrusted/text-filter.ts';
   import { getTextFilter } from '#ui/cluster/model/untrusted/text-filter-context.ts';
@@ -25,6 +27,7 @@
   let isLong = $state(false);
   const first = $derived(written.filter(({ kind }) => kind !== 'words').slice(0, rowsAtFirst));
   const rows = $derived(filterText(isLong ? written : first));
+  const isNearlyFull = $derived(hidden.length > 0.9 * hiddenTextsMax);
 </script>
 
 <section aria-labelledby="people-written">
@@ -34,6 +37,17 @@
       <Icon name="restart" size={16} />Refresh
     </button>
   </div>
+  {#if hidden.includes(allTextsFingerprint)}
+    <p class="small tone-fail" role="status">
+      This room has more to hide than it can list, so it hides all typed keys and values. To show
+      them again, start a new room.
+    </p>
+  {:else if isNearlyFull}
+    <p class="small soft" role="status">
+      The list of hidden texts is nearly full. After that, this room hides all typed keys and
+      values. Remove their writer instead.
+    </p>
+  {/if}
   <ul>
     {#each rows as { text, kind, by, fingerprints } (fingerprints[0])}
       {const isHidden = $derived(hidden.includes(fingerprints[0] ?? ''))}

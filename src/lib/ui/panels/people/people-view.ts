@@ -42,6 +42,8 @@ export interface PeopleView {
   readonly all: readonly PersonView[];
   /** Whether the room assigns random names. */
   readonly isDrawn: boolean;
+  /** Whether typed names cannot be shown again, because more people were renamed than the room can list. */
+  readonly isDrawnForGood: boolean;
   /** Whether big screens show an empty page. */
   readonly isBlank: boolean;
   /** The fingerprints of the keys and values that a facilitator has hidden. */
@@ -91,6 +93,7 @@ export function peopleViewOf(session: ScreenSession): PeopleView {
       flood: removed.has(id) ? null : floodOf(session, id),
     })),
     isDrawn: drawn !== null,
+    isDrawnForGood: moderation.rules.isDrawnForGood ?? false,
     isBlank: blank,
     hidden,
   };

@@ -75,6 +75,7 @@ export class HiddenTexts {
 
   /** Whether a string in `data` is hidden, contains a hidden text, or may do so. */
   isIn(data: unknown): boolean {
+    if (this.#search.hidesAll) return true;
     if (this.#known.size === 0 && this.#search.isEmpty) return false;
     if (typeof data === 'string') return this.#isInText(data);
     return (

@@ -120,7 +120,7 @@ class Filter {
     const at = this.#found.get(text) ?? this.#search.indexIn(text);
     if (!this.#search.isEmpty) this.#found.set(text, at);
     if (at >= 0 && at < safeCharactersMax) return hiddenTextPlaceholder;
-    const isDoubtful = this.#moderation.lacksWriter(text);
+    const isDoubtful = this.#search.hidesAll || this.#moderation.lacksWriter(text);
     if (isDoubtful && !isSampleText(text) && !isProtocolWord(text)) return hiddenTextPlaceholder;
     // Writers are known only for the beginning of a long text, and a report cuts it off, maybe within a hidden one.
     const mayGoOn = this.#rules.hasRemoved

@@ -48,19 +48,28 @@ interface Vocabulary {
   readonly bugs: readonly string[];
 }
 
+/** Numbers the members as `Replica 1` and so on: those in `first`, then the others as they occur. */
+export function pseudonymsOf(first: readonly MemberId[]): (member: MemberId) => string {
+  const numbers = [...new Set(first)];
+  return (id) => `Replica ${numbers.indexOf(id) + 1 || numbers.push(id)}`;
+}
+
 export class Anonymizer {
   /** The key for scrambling ids and digests. It is never stored, so nobody can test a guess against the file. */
   readonly #secret = randomBytes(32);
   /** Returns the pseudonym that replaces a member's name. */
   readonly nameOf: (member: MemberId) => string;
+  /** The keys and values that the record keeps, because no person has made them up. */
+  readonly keptTexts: ReadonlySet<string>;
   readonly #vocabularies = new Map<RoomProtocolName, Vocabulary>();
   /** The vocabulary of the current incarnation's protocol. */
   #vocabulary: Vocabulary = { fields: new Map(), lies: [], bugs: [] };
   /** A cache of scrambled values, because the same ids and digests occur in many steps. */
   readonly #recent = new Map<string, string>();
 
-  constructor(nameOf: (member: MemberId) => string) {
+  constructor(nameOf: (member: MemberId) => string, keptTexts: ReadonlySet<string> = new Set()) {
     this.nameOf = nameOf;
+    this.keptTexts = keptTexts;
   }
 
   idOf(member: MemberId): MemberId {

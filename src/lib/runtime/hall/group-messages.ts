@@ -15,7 +15,13 @@ import {
   wordIndexSchema,
   wordPairSchema,
 } from './experiment-messages.ts';
-import { groupLimits, groupNumberSchema, perSeat, seatIndexSchema } from './group-limits.ts';
+import {
+  groupLimits,
+  groupNumberSchema,
+  hiddenTextsMax,
+  perSeat,
+  seatIndexSchema,
+} from './group-limits.ts';
 
 type Of<S extends v.GenericSchema> = DeepReadonly<v.InferOutput<S>>;
 
@@ -49,7 +55,7 @@ export const groupOrderSchema = v.strictObject({
   runDeletions: v.exactOptional(integerSchema),
   lies: v.boolean(),
   recorded: v.boolean(),
-  hidden: v.pipe(v.array(textSchema(16)), v.maxLength(256)),
+  hidden: v.pipe(v.array(textSchema(16)), v.maxLength(hiddenTextsMax)),
 });
 export type GroupOrder = Of<typeof groupOrderSchema>;
 

@@ -17,6 +17,7 @@ import type { ReplayedIncarnation } from '#runtime/replay/replayed-incarnation.t
 import { anonymousRunAdvice, anonymousRunProblem } from '#runtime/replay/anonymous-run.ts';
 import { inCausalOrder } from '#runtime/replay/causal-order.ts';
 import type { ReplayedRun } from '#runtime/replay/replay.ts';
+import { seatNamesInRun } from '#runtime/replay/seat-names.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { clusterSetup, scenarioOf } from '#ui/screens/alone/scenarios.ts';
 import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
@@ -63,7 +64,7 @@ export async function setupFromSavedRun(
       );
     }
   }
-  const names = new Map(genesis.roster.map(({ id, name }) => [id, name]));
+  const names = seatNamesInRun(replayed, genesis);
   for (const [id, { incarnation }] of newest)
     if (!names.has(id)) names.set(id, incarnation.head.name);
   const ids = [...names.keys()];

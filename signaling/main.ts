@@ -5,8 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { bannerOf } from './hosting/banner.ts';
 import type { RoomBus } from './cluster/bus.ts';
 import { openJsonLog, textLog, type ServerLog } from './hosting/log.ts';
-import { addressChangedText } from './rules/lan-address.ts';
-import { isLocalRequest } from './hosting/client-address.ts';
+import { addressChangedText, stunHostParameter } from './rules/lan-address.ts';
 import type { IceServers } from './rules/messages.ts';
 import { limitConnections, serveWithRateLimit, httpServerOptions } from './limits/connections.ts';
 import { stunServersAt, turnServersFor } from './hosting/ice.ts';
@@ -18,12 +17,23 @@ import {
   watchAddresses,
   type AddressWatcher,
 } from './hosting/lan-addresses.ts';
+import {
+  openLoopbackPort,
+  respondWithoutAddresses,
+  type AddressesHandler,
+} from './hosting/loopback-port.ts';
+import { createMonitoringHandler } from './hosting/monitoring.ts';
 import { publicAddressOf } from './hosting/public-url.ts';
+import { respondWithJson } from './hosting/respond.ts';
 import { createSiteHandler } from './hosting/site.ts';
 import { openStunServer, type StunServer } from './hosting/stun.ts';
 import { createTlsServer } from './hosting/tls.ts';
 import { parseServerOptions, serverUsage, type ServerOptions } from './hosting/options.ts';
-import { createSignalingServer, type SignalingServerOptions } from './server.ts';
+import {
+  createSignalingServer,
+  type SignalingServer,
+  type SignalingServerOptions,
+} from './server.ts';
 
 function fail(line: string): never {
   console.error(line);
@@ -59,7 +69,6 @@ type IceOptions = Pick<SignalingServerOptions, 'iceServersFor' | 'turnFor'>;
 
 function iceOptionsOf(
   { ice, publicUrl }: ServerOptions,
-  addresses: AddressWatcher,
   stun: StunServer | null,
   log: ServerLog,
 ): IceOptions {
@@ -67,16 +76,36 @@ function iceOptionsOf(
     const { host, origin } = request.headers;
     // A tunnel carries no UDP, so its host does not lead to our STUN server.
     if (!stun || (publicUrl && origin === publicUrl.origin)) return ice.stun;
-    // The `Host` header alone is not enough: any client can set it to `localhost`. Through a forward, that is all it takes.
-    const isLocal = !publicUrl && isLocalRequest(request);
-    const lan = isLocal ? addresses.current.find(({ address }) => isIPv4(address)) : undefined;
-    return [...stunServersAt(stun.port, host, lan?.address), ...ice.stun];
+    const named = new URLSearchParams(request.url?.split('?')[1]).get(stunHostParameter) ?? '';
+    return [...stunServersAt(stun.port, host, isIPv4(named) ? named : undefined), ...ice.stun];
   };
   if (ice.turn.length === 0) return { iceServersFor };
   if (ice.secret === '') {
     log.warn('Anybody who opens a room can keep the TURN password. Use TURN_SECRET instead.');
   }
   return { iceServersFor, turnFor: (member) => turnServersFor(ice, member, Date.now()) };
+}
+
+/** @returns the port, or 0 without `--metrics-port` */
+async function startMonitoring(
+  { metrics }: ServerOptions,
+  signaling: SignalingServer,
+): Promise<number> {
+  if (!metrics) return 0;
+  const handler = createMonitoringHandler(signaling, metrics.host);
+  return listenOrFail(createServer(httpServerOptions, handler), metrics);
+}
+
+async function addressesHandlerOf(
+  server: Server,
+  { publicUrl }: ServerOptions,
+  log: ServerLog,
+): Promise<AddressesHandler> {
+  if (publicUrl) return (_, response) => respondWithJson(response, [publicAddressOf(publicUrl)]);
+  return openLoopbackPort(server).catch(() => {
+    log.warn('Cannot listen on 127.0.0.1. To invite others, open the page at its network address.');
+    return respondWithoutAddresses;
+  });
 }
 
 async function main(): Promise<void> {
@@ -103,13 +132,9 @@ async function main(): Promise<void> {
     origins,
     isProxy,
     firstLetters,
-    ...iceOptionsOf(options, addresses, stun, log),
+    ...iceOptionsOf(options, stun, log),
   });
   const folder = fileURLToPath(new URL('../build', import.meta.url));
-  const scheme = tls ? 'https' : 'http';
-  const lanAddresses = (port: number) => lanAddressesOf(addresses.current, scheme, port);
-  const site = createSiteHandler({ folder, ...signaling, lanAddresses, publicUrl });
-  serveWithRateLimit(server, isProxy, site);
   let stopping = false;
   const stop = async () => {
     // Ctrl+C arrives twice, from the terminal and from npm. Ignore repeats: stopping takes two seconds at most.
@@ -126,17 +151,23 @@ async function main(): Promise<void> {
   // Register these before listening, because a signal may arrive immediately afterwards.
   process.on('SIGINT', () => void stop());
   process.on('SIGTERM', () => void stop());
+  const metricsPort = await startMonitoring(options, signaling);
   const port = await listenOrFail(server, { port: options.port, host, print: log.warn });
+  const answerAddresses = await addressesHandlerOf(server, options, log);
+  serveWithRateLimit(server, isProxy, createSiteHandler({ folder, answerAddresses }));
   // A bug that one request triggers must not take down all rooms. This also catches unhandled rejections.
   process.on('uncaughtException', (error) =>
     log.error('The server goes on after an error:', error),
   );
+  const scheme = tls ? 'https' : 'http';
   const local = serverUrlOf(scheme, localNameOf(host), port);
+  const lanAddresses = () => lanAddressesOf(addresses.current, scheme, port);
   if (!options.json) {
     if (publicUrl) console.log(bannerOf(local, [publicAddressOf(publicUrl)]));
-    else printBanners(addresses, () => bannerOf(local, lanAddresses(port)));
+    else printBanners(addresses, () => bannerOf(local, lanAddresses()));
   }
-  log.info('listening', { port, stunPort: stun?.port ?? 0, bus: bus?.status.kind ?? 'none' });
+  const stunPort = stun?.port ?? 0;
+  log.info('listening', { port, stunPort, metricsPort, bus: bus?.status.kind ?? 'none' });
 }
 
 async function listenOrFail(server: Server, options: ListenOptions): Promise<number> {

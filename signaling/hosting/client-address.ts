@@ -50,29 +50,17 @@ export function clientAddressOf(
   return rateLimitKeyOfAddress(isIP(last) === 0 ? socket.remoteAddress : last);
 }
 
-const comesFrom = (entries: readonly string[]) => {
-  const includes = networkMatcher(entries) ?? trustNoProxy;
-  return ({ headers, socket }: IncomingMessage): boolean =>
-    headers['x-forwarded-for'] === undefined && includes(socket.remoteAddress);
-};
+const isLoopback = networkMatcher(loopback) ?? trustNoProxy;
 
-const comesFromLoopback = comesFrom(loopback);
-const loopbackHost = /^(([\w-]+\.)*localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])(:\d+)?$/i;
+/** Whether `host`, a name with or without a port, leads to this machine whatever DNS says. */
+export const hasLoopbackName = (host: string): boolean =>
+  /^(([\w-]+\.)*localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])(:\d+)?$/i.test(host);
 
 /**
- * Whether a request comes directly from this machine. Tunnels and DNS rebinding also connect from loopback without
- * `X-Forwarded-For`, so the `Host` header must be local too.
+ * Whether a request seems to come directly from this machine. It rules out proxies and DNS rebinding. It does not rule out
+ * the visitor of a TCP forward, so on the page's port it must guard no secret.
  */
-export const isLocalRequest = (request: IncomingMessage): boolean =>
-  comesFromLoopback(request) && loopbackHost.test(request.headers.host ?? '');
-
-const comesFromPrivateNetwork = comesFrom([
-  '10.0.0.0/8',
-  '172.16.0.0/12',
-  '192.168.0.0/16',
-  'fc00::/7',
-]);
-
-/** Whether a request comes from this machine or a private network (RFC 1918, RFC 4193), and not through a proxy there. */
-export const isPrivateRequest = (request: IncomingMessage): boolean =>
-  isLocalRequest(request) || comesFromPrivateNetwork(request);
+export const isLocalRequest = ({ headers, socket }: IncomingMessage): boolean =>
+  isLoopback(socket.remoteAddress) &&
+  headers['x-forwarded-for'] === undefined &&
+  hasLoopbackName(headers.host ?? '');

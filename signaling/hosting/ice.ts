@@ -138,6 +138,7 @@ const loopbackNames = ['localhost', '127.0.0.1', '[::1]'];
  * instead of `localhost`: a browser does not ask a loopback address from a network socket.
  *
  * @param host the request's header, a name with or without a port
+ * @param lan the network address that the tab itself has named. Ours would reach the visitors of a forward too
  */
 export function stunServersAt(
   port: number,

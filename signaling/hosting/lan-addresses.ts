@@ -101,20 +101,21 @@ async function findRoutedAddress(): Promise<string | null> {
   }
 }
 
-const wildcardHosts = ['0.0.0.0', '::'];
-const loopbackHosts = ['localhost', '127.0.0.1', '::1'];
+export const isWildcardHost = (host: string): boolean => ['0.0.0.0', '::'].includes(host);
+
+export const isLoopbackHost = (host: string): boolean =>
+  ['localhost', '127.0.0.1', '::1'].includes(host);
 
 /** Where others reach a server that listens at `host`, best first. Empty if only this machine can connect. */
 export async function findAddresses(host = '::'): Promise<InterfaceAddress[]> {
-  if (loopbackHosts.includes(host)) return [];
-  if (!wildcardHosts.includes(host)) return [{ address: host, name: '--host', kind: 'unknown' }];
+  if (isLoopbackHost(host)) return [];
+  if (!isWildcardHost(host)) return [{ address: host, name: '--host', kind: 'unknown' }];
   const ranked = rankAddresses(networkInterfaces(), await findRoutedAddress());
   return isIPv4(host) ? ranked.filter(({ address }) => isIPv4(address)) : ranked;
 }
 
 /** The name by which this machine reaches a server that listens at `host`. */
-export const localNameOf = (host = '::'): string =>
-  wildcardHosts.includes(host) ? 'localhost' : host;
+export const localNameOf = (host = '::'): string => (isWildcardHost(host) ? 'localhost' : host);
 
 export const serverUrlOf = (scheme: string, name: string, port: number): string =>
   `${scheme}://${name.includes(':') ? `[${name}]` : name}:${port}/`;

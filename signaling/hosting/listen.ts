@@ -13,7 +13,8 @@ export interface ListenOptions {
   readonly port: number | undefined;
   /** `undefined` listens on all interfaces, so that phones on the same network reach it. */
   readonly host: string | undefined;
-  readonly print: (line: string) => void;
+  /** Reports each busy port that is skipped. */
+  readonly print?: (line: string) => void;
 }
 
 /** Listens and gives back the port. Throws `EADDRINUSE` when the port asked for is busy. */
@@ -29,7 +30,7 @@ export async function listenOnPort(
       // Windows reserves whole ranges of ports for Hyper-V, WSL and Docker.
       if (errorCodeOf(error) === 'EACCES') break;
       if (!isPortBusy(error)) throw error;
-      print(`Port ${next} is busy, trying ${next + 1}.`);
+      print?.(`Port ${next} is busy, trying ${next + 1}.`);
     }
   }
   return bind(server, 0, host);

@@ -77,7 +77,7 @@ export function registerCollectors(
   gauge('synod_sockets', 'WebSockets open at this process.', () => tabs.size);
   gauge('synod_waiting_bytes', 'Bytes queued for tabs.', waitingBytes);
 
-  // Avoid `collectDefaultMetrics`: it lists all file descriptors on each scrape, and any LAN guest can scrape us.
+  // Avoid `collectDefaultMetrics`: it lists all file descriptors on each scrape, and a full server has thousands.
   gauge('process_resident_memory_bytes', 'Resident memory.', () => process.memoryUsage.rss());
   gauge('nodejs_heap_size_used_bytes', 'Heap in use.', () => process.memoryUsage().heapUsed);
   const cpuSeconds: Counter = new Counter({

@@ -21,6 +21,8 @@ export interface ServerOptions {
   readonly stunPort: number | null;
   /** The certificate and key files for HTTPS; `null` to serve plain HTTP. */
   readonly tls: TlsFiles | null;
+  /** Where to serve metrics and counts; `null` for nowhere. */
+  readonly metrics: { readonly port: number; readonly host: string } | null;
   readonly json: boolean;
   readonly isProxy: ProxyPredicate;
   readonly origins: OriginRule;
@@ -41,6 +43,8 @@ ${isInstalled ? 'Serves the page' : 'Builds the page if needed, and serves it'} 
   --stun-port 3479     the UDP port of its STUN server; by default 3478
   --no-stun            runs no STUN server
   --behind-proxy       trusts X-Forwarded-For from this machine, or from PROXIES
+  --metrics-port 9464  serves /metrics and the counts of /health at this port (or METRICS_PORT)
+  --metrics-host IP    the address of that port; by default 127.0.0.1 (or METRICS_HOST)
   --log json           one JSON object a line, instead of sentences
 
 src/docs/hosting.md explains ORIGINS, ICE_SERVERS, TURN_SECRET, SIGNALING_BUS and ROOM_LETTERS.`;
@@ -56,6 +60,8 @@ function parseFlags(args: string[]) {
     'no-stun': isSet,
     cert: text,
     key: text,
+    'metrics-port': text,
+    'metrics-host': text,
     log: text,
     'behind-proxy': isSet,
   };
@@ -68,13 +74,25 @@ function parseFlags(args: string[]) {
 
 const isPort = (text: string): boolean => /^\d*$/.test(text) && Number(text) <= 65_535;
 
+const notAPort = 'A port is a number from 0 to 65535.';
+
+function parseMetrics(port = '', host = ''): ServerOptions['metrics'] | string {
+  if (port === '') return host === '' ? null : '--metrics-host needs --metrics-port.';
+  return isPort(port) ? { port: Number(port), host: host || '127.0.0.1' } : notAPort;
+}
+
 /** @returns the options, or an error message */
 export function parseServerOptions(args: string[], env: NodeJS.ProcessEnv): ServerOptions | string {
   const given = parseFlags(args);
   if (!given) return serverUsage;
   const { port = env['PORT'] ?? '', 'stun-port': stunPort = '', cert, key, log = 'words' } = given;
   if (log !== 'words' && log !== 'json') return serverUsage;
-  if (!isPort(port) || !isPort(stunPort)) return 'A port is a number from 0 to 65535.';
+  if (!isPort(port) || !isPort(stunPort)) return notAPort;
+  const metrics = parseMetrics(
+    given['metrics-port'] ?? env['METRICS_PORT'],
+    given['metrics-host'] ?? env['METRICS_HOST'],
+  );
+  if (typeof metrics === 'string') return metrics;
   if ((cert === undefined) !== (key === undefined)) return 'https needs both --cert and --key.';
   if (env['PROXIES'] && !given['behind-proxy']) return 'PROXIES needs --behind-proxy.';
   const isProxy = given['behind-proxy'] ? parseProxies(env['PROXIES']) : trustNoProxy;
@@ -101,6 +119,7 @@ export function parseServerOptions(args: string[], env: NodeJS.ProcessEnv): Serv
       cert === undefined || key === undefined
         ? null
         : { cert: resolveTypedPath(cert), key: resolveTypedPath(key) },
+    metrics,
     json: log === 'json',
     isProxy,
     origins,

@@ -1,38 +1,31 @@
-/** Serves the built page, the short addresses of rooms, `/health`, `/metrics` and `/addresses` over HTTP. */
+/** Serves the built page, the short addresses of rooms, `/health` and `/addresses` over HTTP. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { TLSSocket } from 'node:tls';
-import type { Registry } from 'prom-client';
 import sirv from 'sirv';
-import type { LanAddress } from '../rules/lan-address.ts';
 import { momentQuery } from '../rules/moment-query.ts';
-import { isLocalRequest, isPrivateRequest } from './client-address.ts';
-import { publicAddressOf } from './public-url.ts';
+import { respondWithoutAddresses, type AddressesHandler } from './loopback-port.ts';
+import { pathOf, respondWithJson, respondWithText } from './respond.ts';
 import { redirectShortAddress } from './short-address.ts';
 
 export interface SiteOptions {
   /** The folder that `npm run build` writes. */
   readonly folder: string;
-  readonly stats: () => object;
-  readonly registry: Registry;
-  /** Where other devices reach this server at `port`. */
-  readonly lanAddresses: (port: number) => readonly LanAddress[];
-  /**
-   * The address of `--public-url`. A plain forward adds no header, and its client may send any `Host`. So with this address,
-   * no request counts as local or private.
-   */
-  readonly publicUrl?: URL | undefined;
+  /** By default, the list is empty. */
+  readonly answerAddresses?: AddressesHandler;
 }
 
 /**
- * Tells a page which address to put into an invitation: a JSON array of {@link LanAddress}, best first. With `--public-url`,
- * it has only that. Otherwise it is empty for pages on other machines, and for requests through a mapped port (Docker):
- * our own network addresses may not work there.
+ * Tells a page which address to put into an invitation: a JSON array with the address of `--public-url`, or an empty one.
+ * Anybody can ask, so it never has LAN addresses: see loopback-port.ts.
  */
 export const serverAddressesPath = '/addresses';
+
+/** The page with the mark by which it knows that it has a Synod server. Static hosts serve `index.html`, which lacks it. */
+const pagePath = '/served.html';
 
 /** Bounds the time spent in regular expressions. Our longest path has about 60 characters, plus a proxy's prefix. */
 const pathCharactersMax = 512;
@@ -61,16 +54,8 @@ const immutablePrefix = '/_app/immutable/';
 
 export function createSiteHandler({
   folder,
-  stats,
-  registry,
-  lanAddresses,
-  publicUrl,
+  answerAddresses = respondWithoutAddresses,
 }: SiteOptions): RequestListener {
-  const mayMonitor = (request: IncomingMessage): boolean => !publicUrl && isPrivateRequest(request);
-  function addressesFor(request: IncomingMessage): readonly LanAddress[] {
-    if (publicUrl) return [publicAddressOf(publicUrl)];
-    return isLocalRequest(request) ? lanAddresses(request.socket.localPort ?? 0) : [];
-  }
   // `dev` looks at the disk for each request, so that a new build is served without a restart.
   const serveFile = sirv(folder, {
     dev: true,
@@ -90,27 +75,13 @@ export function createSiteHandler({
     if (request.url === path + momentQuery) response.removeHeader('Cross-Origin-Opener-Policy');
     if (path.length > pathCharactersMax)
       return respondWithText(response, 414, 'This address is too long.');
-    if (path === '/health') {
-      return respondWithJson(
-        response,
-        mayMonitor(request) ? { ok: true, ...stats() } : { ok: true },
-      );
-    }
-    if (path === '/metrics') {
-      if (!mayMonitor(request))
-        return respondWithText(
-          response,
-          403,
-          'Metrics are for the private network of a server without --public-url.',
-        );
-      response.setHeader('Content-Type', registry.contentType);
-      response.setHeader('Cache-Control', 'no-store');
-      return void registry.metrics().then((text) => response.end(text));
-    }
+    if (path === '/health') return respondWithJson(response, { ok: true });
+    if (path === '/metrics')
+      return respondWithText(response, 403, 'Metrics are only at the port of --metrics-port.');
     const localPath = path.replace(proxyPrefix, '');
-    if (localPath === serverAddressesPath) return respondWithJson(response, addressesFor(request));
+    if (localPath === serverAddressesPath) return answerAddresses(request, response);
     if (redirectShortAddress(request, response)) return;
-    if (!existsSync(join(folder, 'index.html'))) {
+    if (!existsSync(join(folder, pagePath))) {
       return respondWithText(
         response,
         503,
@@ -120,9 +91,10 @@ export function createSiteHandler({
     if (!isSimpleRange(request.headers.range)) delete request.headers.range;
     const missing = (): void => respondNotFound(request, response, folder);
     // A path without a file extension is the page, which finds its files by relative addresses.
-    const isPage = !localPath.includes('.', localPath.lastIndexOf('/'));
+    const isPage =
+      localPath === '/index.html' || !localPath.includes('.', localPath.lastIndexOf('/'));
     if (!isPage && !filePath.test(localPath)) return missing();
-    request.url = isPage ? '/' : localPath;
+    request.url = isPage ? pagePath : localPath;
     response.once('pipe', (file: Readable) => closeFileWithSocket(file, request));
     serveFile(request, response, missing);
   };
@@ -151,8 +123,6 @@ function closeFileWithSocket(file: Readable, { socket }: IncomingMessage): void 
   file.once('close', () => socket.off('close', close));
   file.on('error', () => socket.destroy());
 }
-
-const pathOf = (request: IncomingMessage): string => request.url?.split('?')[0] ?? '';
 
 /** The default Content Security Policy for workers, sent with their script. It allows only our own modules. */
 const workerPolicy = "default-src 'none'; script-src 'self'";
@@ -196,16 +166,4 @@ function setHeaders(response: ServerResponse, path: string): void {
   }
   // Browsers refuse a sandboxed document with this header, if it is opened in a tab.
   if (path === embedPath) response.removeHeader('Cross-Origin-Opener-Policy');
-}
-
-export function respondWithJson(response: ServerResponse, value: unknown): void {
-  response.setHeader('Cache-Control', 'no-store');
-  response.setHeader('Content-Type', 'application/json');
-  response.end(JSON.stringify(value));
-}
-
-function respondWithText(response: ServerResponse, status: number, sentence: string): void {
-  response.statusCode = status;
-  response.setHeader('Content-Type', 'text/plain; charset=utf-8');
-  response.end(`${sentence}\n`);
 }

@@ -1,4 +1,4 @@
-/** The addresses that `/addresses` reports to a page, for its invitations. */
+/** The addresses that the server reports to a page, for its invitations. */
 import * as v from 'valibot';
 
 /** The kinds of network interfaces. Those that guests are most likely to reach come first. */
@@ -13,6 +13,19 @@ export const lanAddressSchema = v.object({
   kind: v.picklist([...networkKinds, 'public']),
 });
 export type LanAddress = Readonly<v.InferOutput<typeof lanAddressSchema>>;
+
+/** A header of the answer to `/addresses`: the server's loopback port, a space, and the id in that port's answers. */
+export const loopbackHeader = 'Synod-Loopback';
+
+export const loopbackAnswerSchema = v.object({
+  id: v.string(),
+  /** Best first. */
+  addresses: v.array(lanAddressSchema),
+});
+export type LoopbackAnswer = v.InferOutput<typeof loopbackAnswerSchema>;
+
+/** The query parameter of a WebSocket, by which a page at `localhost` names the LAN address for its STUN server. */
+export const stunHostParameter = 'stun';
 
 const unreachableKindLabels: Partial<Record<LanAddress['kind'], string>> = {
   virtual: 'a virtual network',

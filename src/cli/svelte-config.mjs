@@ -42,6 +42,19 @@ function removeVersionFromServiceWorker() {
   writeFileSync(file, script);
 }
 
+/** By this element of src/app.html, a page knows that a Synod server has served it, also in the offline copy. */
+const serverMark = '<meta name="synod-server" />';
+
+/**
+ * Writes the page twice: with the mark for signaling/hosting/site.ts, and without it for static hosts.
+ * @param {string} html
+ */
+function writePages(html) {
+  if (!html.includes(serverMark)) throw new Error('src/app.html lacks the server’s mark.');
+  writeFileSync('build/served.html', html);
+  writeFileSync(page, html.replace(serverMark, ''));
+}
+
 /**
  * One page that routes in the browser by the address's hash. SvelteKit's fallback page looks for its files at the
  * host's root. This adapter makes those addresses relative, so the page works under any path.
@@ -55,8 +68,7 @@ const anyPath = {
     const moved = withBlockedScriptNote(text).replaceAll(/"\/(?=_app\/|favicon\.svg")/g, '"./');
     // The policy names the scripts of the page by their hashes.
     const hashes = hashesOf(text).map((hash, i) => [hash, hashesOf(moved)[i] ?? hash]);
-    writeFileSync(
-      page,
+    writePages(
       hashes.reduce((html, [before = '', after = '']) => html.replace(before, after), moved),
     );
     listFiles();
@@ -89,7 +101,7 @@ export default {
       'media-src': ['self'],
       'font-src': ['self'],
       'manifest-src': ['self'],
-      // A page on a static host may use any signaling server.
+      // A page on a static host may use any signaling server. A page at localhost asks its server's loopback port.
       'connect-src': ['self', 'http:', 'https:', 'ws:', 'wss:'],
       'base-uri': ['none'],
       'form-action': ['none'],

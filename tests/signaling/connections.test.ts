@@ -6,11 +6,10 @@ import { connect, type AddressInfo, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { Registry } from 'prom-client';
 import { afterEach, describe, expect, test } from 'vitest';
 import {
   clientAddressOf,
-  isPrivateRequest,
+  isLocalRequest,
   trustNoProxy,
   parseProxies,
   type ProxyPredicate,
@@ -75,13 +74,8 @@ describe('requests', () => {
   test('[T8] downloads that are broken off leave no file open', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'synod-site-'));
     undo.push(() => rmSync(folder, { recursive: true }));
-    writeFileSync(join(folder, 'index.html'), Buffer.alloc(32 * 1_048_576));
-    const site = createSiteHandler({
-      folder,
-      stats: () => ({}),
-      registry: new Registry(),
-      lanAddresses: () => [],
-    });
+    writeFileSync(join(folder, 'served.html'), Buffer.alloc(32 * 1_048_576));
+    const site = createSiteHandler({ folder });
     const files: Readable[] = [];
     const { port } = await listening((request, response) => {
       response.once('pipe', (file) => files.push(file));
@@ -137,14 +131,14 @@ describe('addresses', () => {
     expect(clientAddressOf(from('127.0.0.1', 'anything'), proxies(''))).toBe('127.0.0.1');
   });
 
-  test('a request through a proxy is not from the private network', () => {
-    const requests = [from('10.1.2.3'), from('::1'), from('9.9.9.9'), from('::1', '10.1.2.3')];
-    expect(requests.map(isPrivateRequest)).toEqual([true, true, false, false]);
-  });
-
-  test('[T8] a request through a tunnel is not private, but a scraper may use any name', () => {
-    const requests = ['127.0.0.1', '10.1.2.3'].map((at) => from(at, undefined, 'synod.example'));
-    expect(requests.map(isPrivateRequest)).toEqual([false, true]);
+  test('[T8] a request from the Wi-Fi, through a proxy or for another name is not local', () => {
+    expect(isLocalRequest(from('::1'))).toBe(true);
+    const requests = [
+      from('10.1.2.3'),
+      from('::1', '10.1.2.3'),
+      from('::1', undefined, 'a.example'),
+    ];
+    expect(requests.map(isLocalRequest)).toEqual([false, false, false]);
   });
 
   test.each([
@@ -164,6 +158,8 @@ describe('addresses', () => {
     [['--behind-proxy'], { PROXIES: 'proxy.example' }, /^PROXIES is a list/],
     [['--behind-proxy'], { PROXIES: '10.0.0.0/33' }, /^PROXIES is a list/],
     [[], { PROXIES: '10.0.0.1' }, /needs --behind-proxy/],
+    [[], { METRICS_PORT: 'yes' }, /from 0 to 65535/],
+    [['--metrics-host', '::1'], {}, /needs --metrics-port/],
     [['--cert', 'a.pem'], {}, /both --cert and --key/],
   ])('the mistake in %j %j is named', (args, env, sentence) => {
     expect(parseServerOptions(args, env)).toMatch(sentence);

@@ -17,10 +17,14 @@ const boot = [
   'exec "$0" --import @oxc-node/core/register signaling/main.ts --port 3000',
 ];
 
-/** A program that prints `/addresses` and the welcome of the server at `host`. It claims to have opened `localhost`. */
+/** A program that does what a page does, and prints all answers of the server at `host`. It claims to have opened `localhost`. */
 const askAt = (host: string): string => `
-  const options = { headers: { host: 'localhost:3000' }, agent: false };
-  http.get('http://${host}:3000/addresses', options, (answer) => answer.pipe(process.stdout));
+  const options = { headers: { host: 'localhost:3000', origin: 'http://localhost:3000' }, agent: false };
+  http.get('http://${host}:3000/addresses', options, (answer) => {
+    answer.pipe(process.stdout);
+    const port = parseInt(answer.headers['synod-loopback']);
+    if (port) http.get('http://${host}:' + port, options, (lan) => lan.pipe(process.stdout));
+  });
   const socket = new (require('ws'))('ws://${host}:3000/signal', options);
   socket.once('message', (welcome) => {
     console.log(String(welcome));
@@ -45,7 +49,6 @@ test('terminal and page get the Wi-Fi and follow it, and a guest learns no other
     .toMatch(/this network: +http:..192.168.78.20:[^]*new guests/);
   const lecturer = run(process.execPath, '-e', askAt('127.0.0.1'));
   expect(lecturer).toContain('[{"url":"http://192.168.78.20:3000/"');
-  expect(lecturer).toContain('stun:192.168.78.20');
   const guest = run(process.execPath, '-e', askAt('10.8.0.2'));
   expect(guest).toContain('welcome');
   expect(guest).not.toMatch(/192\.168|172\.17/);

@@ -6,7 +6,8 @@ import type { ChildProcess } from 'node:child_process';
 import { networkInterfaces } from 'node:os';
 import { afterEach, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { spawnServer, type ServerEnv } from '../setup/server-process.ts';
+import { findAddresses } from '#signaling/hosting/lan-addresses.ts';
+import { freePort, spawnServer, type ServerEnv } from '../setup/server-process.ts';
 import { isFullSize } from '../setup/suite-size.ts';
 
 const running: ChildProcess[] = [];
@@ -64,15 +65,15 @@ if (isFullSize) {
   });
 
   test('it starts even without its Redis; with --log json each line is JSON', async () => {
-    const args = ['--port', '0', '--log', 'json'];
+    const args = ['--port', '0', '--metrics-port', '0', '--log', 'json'];
     const { child, output } = spawnServer(args, { SIGNALING_BUS: 'redis://127.0.0.1:1' });
     running.push(child);
     const lines = () => output.join('').split('\n').filter(Boolean);
     while (!['listening', 'is down'].every((word) => output.join('').includes(word))) {
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
-    const port = String(/"port":(\d+)/.exec(output.join(''))?.[1]);
-    const health: unknown = await (await fetch(`http://localhost:${port}/health`)).json();
+    const port = String(/"metricsPort":(\d+)/.exec(output.join(''))?.[1]);
+    const health: unknown = await (await fetch(`http://127.0.0.1:${port}/health`)).json();
     expect(health).toMatchObject({ bus: { kind: 'redis', connected: false, others: 0 } });
     child.kill('SIGTERM');
     await once(child, 'close');
@@ -99,17 +100,69 @@ test('it names the LAN address and draws it as a QR code, and ends well when ask
 });
 
 /** Asks as the client of a plain forward can: from loopback, and with any headers. */
-async function ask(port: number, path: string, host: string) {
-  const [answer] = await once(get({ port, path, headers: { host } }), 'response');
-  return { status: answer.statusCode, body: (await answer.toArray()).join('') };
+async function ask(port: number, path: string, host: string, more = {}) {
+  const options = { host: '127.0.0.1', port, path, headers: { host, ...more } };
+  const [answer] = await once(get(options), 'response');
+  const { statusCode: status, headers } = answer;
+  return { status, headers, body: (await answer.toArray()).join('') };
 }
 
-async function firstMessageFor(port: number, origin: string, host: string) {
-  const socket = new WebSocket(`ws://localhost:${port}/signal`, { origin, headers: { host } });
+async function firstMessageFor(port: number, origin: string, host: string, query = '') {
+  const socket = new WebSocket(`ws://localhost:${port}/signal${query}`, {
+    origin,
+    headers: { host },
+  });
   const [data] = await once(socket, 'message');
   socket.terminate();
   return JSON.parse(String(data));
 }
+
+test('[T8] the page’s port has no metrics, counts or LAN addresses, even for a request that seems local', async () => {
+  const metricsPort = await freePort();
+  const { text } = await start(['--port', '0'], 'Ctrl+C', { METRICS_PORT: String(metricsPort) });
+  const port = portIn(text);
+  const local = `localhost:${port}`;
+  const origin = `http://${local}`;
+  expect(await ask(port, '/metrics', local)).toMatchObject({ status: 403 });
+  expect(await ask(port, '/health', local)).toMatchObject({ body: '{"ok":true}' });
+  expect(await ask(port, '/addresses', local, { origin })).toMatchObject({ body: '[]' });
+  expect(await firstMessageFor(port, origin, local)).toMatchObject({ iceServers: [] });
+  const { iceServers } = await firstMessageFor(port, origin, local, '?stun=198.51.100.7');
+  expect(iceServers).toEqual([{ urls: expect.stringMatching(/^stun:198\.51\.100\.7:\d+$/) }]);
+
+  expect((await ask(metricsPort, '/metrics', 'localhost')).body).toContain('synod_rooms 0\n');
+  const health = JSON.parse((await ask(metricsPort, '/health', 'localhost')).body);
+  expect(health).toMatchObject({ ok: true, rooms: 0, bus: null });
+  expect(await ask(metricsPort, '/metrics', 'rebound.example')).toMatchObject({ status: 403 });
+});
+
+test('[T8] the loopback port gives the LAN addresses only to the server’s own page at localhost', async () => {
+  const port = portIn((await start(['--port', '0'], 'Ctrl+C')).text);
+  const loopbackFor = async (host: string, more = {}) =>
+    (await ask(port, '/addresses', host, more)).headers['synod-loopback'];
+  const local = `localhost:${port}`;
+  expect(await loopbackFor(`tunnel.example:${port}`)).toBeUndefined();
+  expect(await loopbackFor(`localhost:${port + 1}`)).toBeUndefined();
+  expect(await loopbackFor(local, { 'x-forwarded-for': '127.0.0.1' })).toBeUndefined();
+  const [loopbackPort, id] = (await loopbackFor(local)).split(' ');
+  const askLoopback = (headers: object, host = `127.0.0.1:${loopbackPort}`) =>
+    ask(Number(loopbackPort), '/addresses', host, headers);
+
+  const origin = `http://${local}`;
+  const { headers, body } = await askLoopback({ origin });
+  expect(headers['access-control-allow-origin']).toBe(origin);
+  const addresses = (await findAddresses()).map(({ name }) => ({ name }));
+  expect(JSON.parse(body)).toMatchObject({ id, addresses });
+
+  const otherSites = [`localhost:${port + 1}`, `localhost.example:${port}`, `a.example:${port}`];
+  const refused = await Promise.all([
+    ...otherSites.map((site) => askLoopback({ origin: `http://${site}` })),
+    askLoopback({ origin: 'null' }),
+    askLoopback({}),
+    askLoopback({ origin }, `rebound.example:${loopbackPort}`),
+  ]);
+  expect(refused.map(({ status }) => status)).toEqual([403, 403, 403, 403, 403, 403]);
+});
 
 test('[T8] with --public-url, it names only that address, and takes no request for a local one', async () => {
   const url = 'https://tunnel.example/class/';

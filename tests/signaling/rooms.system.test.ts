@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { signalingSocketPath } from '#signaling/rules/messages.ts';
 import { RedisBus } from '#signaling/cluster/redis-bus.ts';
 import { missingRedisPackages, RedisProcess } from '../setup/redis.ts';
-import { ServerProcess } from '../setup/server-process.ts';
+import { freePort, ServerProcess } from '../setup/server-process.ts';
 import { doorSuite } from './door-suite.ts';
 import { hallSuite } from './hall-suite.ts';
 import { signedPolicyOf } from './test-identity.ts';
@@ -82,12 +82,13 @@ describe.skipIf(missingRedisPackages !== '')(
     test('one of two processes is killed -9: its members come back through the other', async () => {
       const settings = { SIGNALING_BUS: redis.url };
       const one = await ServerProcess.start(settings);
-      const two = await ServerProcess.start(settings);
+      const metricsPort = String(await freePort());
+      const two = await ServerProcess.start({ ...settings, METRICS_PORT: metricsPort });
       const connectTo = (server: ServerProcess) =>
         TestTab.connect(`${server.url.replace('http', 'ws')}${signalingSocketPath}`);
       try {
         const others = async (): Promise<number> => {
-          const health = (await (await fetch(`${two.url}/health`)).json()) as {
+          const health = (await (await fetch(`http://127.0.0.1:${metricsPort}/health`)).json()) as {
             bus: { others: number };
           };
           return health.bus.others;

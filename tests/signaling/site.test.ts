@@ -5,16 +5,8 @@ import { once } from 'node:events';
 import { connect, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Gauge, Registry } from 'prom-client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createSiteHandler } from '#signaling/hosting/site.ts';
-
-const stats = () => ({ rooms: 2, connections: 3 });
-const registry = new Registry();
-new Gauge({ name: 'synod_rooms', help: 'Rooms.', registers: [registry] }).set(2);
-const lanAddresses = (at: number) => [
-  { url: `http://192.0.2.1:${at}/`, name: 'wlan0', kind: 'wifi' } as const,
-];
 
 let parent: string;
 let server: Server;
@@ -26,7 +18,8 @@ beforeAll(async () => {
   mkdirSync(join(folder, '_app/immutable'), { recursive: true });
   mkdirSync(join(folder, 'pictures'));
   mkdirSync(join(parent, 'build-secret'));
-  writeFileSync(join(folder, 'index.html'), '<title>the page</title>');
+  writeFileSync(join(folder, 'served.html'), '<title>the page</title>');
+  writeFileSync(join(folder, 'index.html'), '<title>for static hosts</title>');
   writeFileSync(join(folder, '404.html'), '<title>ways to go on</title>');
   writeFileSync(join(folder, 'favicon.svg'), '<svg/>');
   for (const name of ['embed.html', 'service-worker.js', 'pictures/preview.png']) {
@@ -40,7 +33,7 @@ beforeAll(async () => {
   writeFileSync(`${script}.br`, 'in brotli');
   writeFileSync(join(parent, 'secret.txt'), 'SECRET');
   writeFileSync(join(parent, 'build-secret/secret.txt'), 'SECRET');
-  server = createServer(createSiteHandler({ folder, stats, registry, lanAddresses }));
+  server = createServer(createSiteHandler({ folder }));
   server.listen(0);
   await once(server, 'listening');
   port = (server.address() as AddressInfo).port;
@@ -98,7 +91,7 @@ test('a short address hides no file and no other answer', async () => {
   expect(await ask('/health')).toContain('"ok":true');
   expect(await ask('/K7PQ2X/favicon.svg')).toContain('<svg/>');
   expect(await ask('/K7PQ2X/index.html')).toContain('the page');
-  expect(await ask('/K7PQ2X/addresses')).toContain('192.0.2.1');
+  expect(await ask('/K7PQ2X/addresses')).toMatch(/\r\n\[\]$/);
   expect(await ask('/a.K7PQ2X')).toMatch(/^HTTP\/1.1 404/);
 });
 
@@ -106,8 +99,7 @@ test('a proxy may keep its path before the names of our files', async () => {
   expect(await ask('/a/synod/_app/immutable/app.3f2a.js')).toMatch(/immutable[^]*export {};/);
   expect(await ask('/a/synod/favicon.svg')).toContain('<svg/>');
   expect(await ask('/a/synod/pictures/preview.png')).toMatch(/^HTTP\/1.1 200/);
-  expect(await ask('/synod/addresses')).toContain('192.0.2.1');
-  // The proxy keeps these from strangers by their names.
+  expect(await ask('/synod/addresses')).toMatch(/\r\n\[\]$/);
   for (const path of ['/x/health', '/x/metrics']) expect(await ask(path)).toContain('the page');
 });
 
@@ -223,33 +215,14 @@ test('only reading is allowed', async () => {
   expect(head).not.toContain('the page');
 });
 
-test('/health says that the server is up, and how busy it is', async () => {
+test('/health says only that the server is up', async () => {
   const answer = await ask('/health');
   expect(answer).toMatch(/cache-control: no-store/i);
-  expect(answer).toContain('{"ok":true,"rooms":2,"connections":3}');
+  expect(answer).toMatch(/\r\n\{"ok":true\}$/);
 });
-
-test('/metrics is text for Prometheus', async () => {
-  const answer = await ask('/metrics');
-  expect(answer).toMatch(/content-type: text\/plain; version=0.0.4/i);
-  expect(answer).toContain('synod_rooms 2\n');
-});
-
-test('/addresses tells this machine how others reach this server', async () => {
-  expect(await ask('/addresses')).toContain(JSON.stringify(lanAddresses(port)));
-});
-
-test.each(['tunnel.example', 'localhost.example', '127.0.0.1.example'])(
-  '/addresses is empty for a page at %s, although it connects from this machine',
-  async (host) => {
-    expect(await ask('/addresses', 'GET', '', host)).toMatch(/\r\n\[\]$/);
-  },
-);
 
 test('without a build, a sentence says what to do', async () => {
-  const bare = createServer(
-    createSiteHandler({ folder: join(parent, 'nowhere'), stats, registry, lanAddresses }),
-  ).listen(0);
+  const bare = createServer(createSiteHandler({ folder: join(parent, 'nowhere') })).listen(0);
   await once(bare, 'listening');
   const response = await fetch(`http://localhost:${(bare.address() as AddressInfo).port}/`);
   expect(response.status).toBe(503);
@@ -275,11 +248,4 @@ test('every answer has the security headers', async () => {
     expect(answer).toMatch(/cross-origin-resource-policy: same-origin/i);
     expect(answer).not.toMatch(/strict-transport-security|opener-policy/i);
   }
-});
-
-test('[T8] clients of a proxy learn nothing from /health, /metrics and /addresses', async () => {
-  const forwarded = 'X-Forwarded-For: 127.0.0.1\r\n';
-  expect(await ask('/health', 'GET', forwarded)).toMatch(/\r\n\{"ok":true\}$/);
-  expect(await ask('/metrics', 'GET', forwarded)).toMatch(/^HTTP\/1.1 403/);
-  expect(await ask('/addresses', 'GET', forwarded)).toMatch(/\r\n\[\]$/);
 });

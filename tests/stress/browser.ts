@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromiumLaunchOptions } from '../setup/chromium.ts';
 import { collectGarbage } from '../setup/heap.ts';
-import { ServerProcess } from '../setup/server-process.ts';
+import { ServerProcess, type ServerEnv } from '../setup/server-process.ts';
 import { probeScript } from './probe/script.ts';
 import { StressTab } from './tab.ts';
 
@@ -30,8 +30,8 @@ export class StressBrowser {
     private readonly ownsServer: boolean,
   ) {}
 
-  static async open(): Promise<StressBrowser> {
-    return StressBrowser.#launch(await ServerProcess.start(), { ownsServer: true });
+  static async open(settings: ServerEnv = {}): Promise<StressBrowser> {
+    return StressBrowser.#launch(await ServerProcess.start(settings), { ownsServer: true });
   }
 
   /** A second browser at the same server, with its own processes and errors. Close it first. */

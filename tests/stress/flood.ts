@@ -5,6 +5,7 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { signalingSocketPath } from '#signaling/rules/messages.ts';
+import { freePort } from '../setup/server-process.ts';
 import { StressBrowser } from './browser.ts';
 import type { StressOptions } from './options.ts';
 import { percentile, formatPercentiles, type StressReport } from './stress-report.ts';
@@ -33,16 +34,16 @@ async function timeWrites(tabs: readonly StressTab[]): Promise<number[]> {
   return times;
 }
 
-async function metric(url: string, name: string): Promise<number> {
-  const lines = (await (await fetch(`${url}/metrics`)).text()).split('\n');
+async function metric(metricsUrl: string, name: string): Promise<number> {
+  const lines = (await (await fetch(metricsUrl)).text()).split('\n');
   return Number(lines.find((line) => line.startsWith(`synod_${name} `))?.split(' ')[1] ?? 0);
 }
 
-const relayedFrames = (url: string): Promise<number> =>
-  metric(url, 'messages_total{type="relayed"}');
+const relayedFrames = (metricsUrl: string): Promise<number> =>
+  metric(metricsUrl, 'messages_total{type="relayed"}');
 
 /** Runs `work` during a flood, and waits until the server has seen the stranger go. */
-async function duringFlood<T>(url: string, work: () => Promise<T>): Promise<T> {
+async function duringFlood<T>(url: string, metricsUrl: string, work: () => Promise<T>): Promise<T> {
   const target = `ws://127.0.0.1:${new URL(url).port}${signalingSocketPath}`;
   const execArgv = ['--import', '@oxc-node/core/register'];
   const flooder = fork(new URL('flooder.ts', import.meta.url), [target], { execArgv });
@@ -57,7 +58,7 @@ async function duringFlood<T>(url: string, work: () => Promise<T>): Promise<T> {
     await exited;
     await pollUntil(
       'the stranger has gone',
-      async () => (await metric(url, 'sockets')) <= replicas,
+      async () => (await metric(metricsUrl, 'sockets')) <= replicas,
     );
   }
 }
@@ -82,7 +83,9 @@ export async function checkWritesUnderFlood(
   { runs }: StressOptions<'runs'>,
   report: StressReport,
 ): Promise<void> {
-  const browser = await StressBrowser.open();
+  const metricsPort = await freePort();
+  const metricsUrl = `http://127.0.0.1:${metricsPort}/metrics`;
+  const browser = await StressBrowser.open({ METRICS_PORT: String(metricsPort) });
   const { url } = browser;
   try {
     const tabs = await gatherRelayed(browser);
@@ -91,16 +94,16 @@ export async function checkWritesUnderFlood(
     const flooded: number[] = [];
     const frames = { quiet: 0, flooded: 0 };
     const round = async (kind: keyof typeof frames, times: number[]): Promise<void> => {
-      const before = await relayedFrames(url);
+      const before = await relayedFrames(metricsUrl);
       const timed = await timeWrites(tabs);
-      frames[kind] += (await relayedFrames(url)) - before;
+      frames[kind] += (await relayedFrames(metricsUrl)) - before;
       times.push(...timed);
       report.progress(`relayed writes, ${kind}: ${formatPercentiles(timed)}`);
     };
     for (let pair = 0; pair < runs; pair += 1) {
       await sleep(restMs);
       await round('quiet', quiet);
-      await duringFlood(url, () => round('flooded', flooded));
+      await duringFlood(url, metricsUrl, () => round('flooded', flooded));
     }
     const ratio = percentile(flooded, 0.5) / percentile(quiet, 0.5);
     report.figure('relayed writes without a flood', `${quiet.length}, ${formatPercentiles(quiet)}`);

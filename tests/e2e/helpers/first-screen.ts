@@ -26,7 +26,7 @@ export async function measurePageLoad(page: Page, url: string) {
     );
     const first = loaded.filter(({ startTime }) => startTime <= (window.stoodAt ?? 0));
     const firstBytes = first.reduce((sum, { transferSize }) => sum + transferSize, 0);
-    const paths = loaded.map(({ name }) => new URL(name).pathname.replace(/\/$/, '/index.html'));
+    const paths = loaded.map(({ name }) => new URL(name).pathname.replace(/\/$/, '/served.html'));
     const allMs = Math.max(...loaded.map(({ responseEnd }) => responseEnd));
     return { firstBytes, firstMs: window.drawnAt ?? NaN, paths, allMs };
   });

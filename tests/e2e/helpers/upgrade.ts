@@ -61,7 +61,7 @@ function writeNextBuild(folder: string): void {
 async function serve(folder: string, port: number): Promise<() => Promise<void>> {
   const server = createServer();
   const signaling = createSignalingServer({ server });
-  server.on('request', createSiteHandler({ folder, ...signaling, lanAddresses: () => [] }));
+  server.on('request', createSiteHandler({ folder }));
   await once(server.listen(port), 'listening');
   return async () => {
     server.close();

@@ -5,7 +5,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { Registry } from 'prom-client';
 import type { Page } from '@playwright/test';
 import { codeLink } from '#features/own-code/judge/code-link.ts';
 import { sampleSource } from '#protocols/own/sample.ts';
@@ -53,12 +52,7 @@ const engines = [
 
 async function serveSite() {
   const requests: string[] = [];
-  const site = createSiteHandler({
-    folder: 'build',
-    stats: () => ({}),
-    registry: new Registry(),
-    lanAddresses: () => [],
-  });
+  const site = createSiteHandler({ folder: 'build' });
   const server = createServer((request, response) => {
     requests.push(request.url ?? '');
     site(request, response);

@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { findAddresses } from '#signaling/hosting/lan-addresses.ts';
 import { pressInFileMenu } from '../helpers/code-page.ts';
+import { noteContacts } from '../helpers/contacts.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { forwardTcp } from '../helpers/forward.ts';
 import { loadFresh } from '../helpers/navigation.ts';
@@ -57,6 +58,60 @@ test('an invitation from localhost has the address that others can reach', async
     expect(link).toBe(`http://${invited}/#/r/${code}?f=${await readMemberId(page)}&by=Ana`);
     await expect(page.getByText(onlyHere)).toHaveCount(0);
   }
+});
+
+test('a page at localhost gets its STUN server at the LAN address', async ({
+  context,
+  page,
+  server,
+}) => {
+  test.skip(lan === undefined, 'needs a network');
+  const contacts = await noteContacts(context);
+  await page.goto(`${server.url}/#/preflight`);
+  await expect.poll(() => [...contacts].join()).toContain(`stun:${lan}:`);
+  const opened = page.waitForEvent('websocket');
+  await startRoom(page, 'Ana', server.url);
+  expect((await opened).url()).toContain(`?stun=${lan}`);
+});
+
+test('the visitor of a forward believes no other program at the loopback port', async ({
+  page,
+  server,
+}) => {
+  const addresses = [{ url: `http://192.168.77.10:${server.port}/`, name: 'wlan0', kind: 'wifi' }];
+  await page.route('http://127.0.0.1:*/addresses', (route) =>
+    route.fulfill({
+      json: { id: 'of another server', addresses },
+      headers: { 'Access-Control-Allow-Origin': '*' },
+    }),
+  );
+  await startRoom(page, 'Ana', server.url);
+  expect(await inviteLink(page)).toContain(`${server.url}/#/r/`);
+  await expect(page.getByText(onlyHere)).toBeVisible();
+});
+
+test('a tunnel that answers like a static host sends nobody to a third party', async ({
+  context,
+  page,
+  server,
+  consoleErrors,
+}) => {
+  consoleErrors.expect(/404.*\/addresses/);
+  const contacts = await noteContacts(context);
+  // If the page does fall back, nothing may leave this machine.
+  await page.routeWebSocket(
+    ({ hostname }) => hostname !== 'localhost',
+    (socket) => socket.close(),
+  );
+  await page.route('**/addresses', (route) =>
+    route.fulfill({ status: 404, body: 'Tunnel not found' }),
+  );
+  await startRoom(page, 'Ana', server.url);
+  expect([...contacts]).toEqual([`localhost:${server.port}`]);
+  await page.unrouteAll();
+  await expect(page.getByLabel('Invite link')).toHaveValue(
+    new RegExp(`^http://${lan ?? 'localhost'}:`),
+  );
 });
 
 test('the page runs under any path of our server, with or without the last slash', async ({

@@ -19,7 +19,7 @@ test(
   { tag: '@tabs' },
   async ({ context, atEnd }) => {
     const serveFile = sirv('build');
-    // Without a list at /addresses, the page takes its host for a static one, and goes to a PeerServer.
+    // Without a list at /addresses, index.html takes its host for a static one, and goes to a PeerServer.
     const site = createServer((request, response) => {
       if (request.url === '/addresses') response.end('[]');
       else if (!redirectShortAddress(request, response)) serveFile(request, response);

@@ -53,6 +53,27 @@ test('after one visit under a path of a static host, a reload works offline, and
   await expect(page.getByText('A room needs a network')).toBeVisible();
 });
 
+test('the offline copy of a Synod server’s page still knows its server, and invites by its LAN address', async ({
+  page,
+  server,
+  consoleErrors,
+}) => {
+  consoleErrors.expect(/net::ERR_CONNECTION_REFUSED/);
+  const choice = () =>
+    page.evaluate(() => {
+      const { hasOwnServer, place, site } = globalThis.synod?.rendezvous ?? {};
+      return { hasOwnServer, place, url: site?.url };
+    });
+  await page.goto(server.url);
+  await expectCachedVersion(page, builtVersion());
+  const before = await choice();
+  await server.kill();
+  await page.reload();
+  await expect.poll(choice).toEqual({ hasOwnServer: true, place: null, url: `${server.url}/` });
+  await server.restart();
+  await expect.poll(choice, { timeout: 60_000 }).toEqual(before);
+});
+
 test('a short address passes the offline copy, and the page says that its room does not exist', async ({
   page,
   server,

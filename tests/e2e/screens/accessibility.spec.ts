@@ -68,7 +68,7 @@ test(
     consoleErrors.watch(page.context());
     // On localhost, the room waits for this answer.
     const held = new Promise<() => Promise<void>>((resolve) => {
-      void page.route('**/addresses', (route) => resolve(() => route.continue()));
+      void page.route('**/addresses', (route) => resolve(() => route.continue()), { times: 1 });
     });
     await page.goto(`/${new URL((await readRoomView(ana.page, 'header')).inviteUrl).hash}`);
     await expect(page.locator('main')).toHaveText('Ana’s room Your name Join');

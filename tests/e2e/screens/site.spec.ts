@@ -58,7 +58,7 @@ test('typing replaces the last name, and nothing else changes its field', async 
   await page.addInitScript(() => localStorage.setItem('synod-name', 'Ben'));
   // On localhost, the app waits for this answer.
   const held = new Promise<() => Promise<void>>((resolve) => {
-    void page.route('**/addresses', (route) => resolve(() => route.continue()));
+    void page.route('**/addresses', (route) => resolve(() => route.continue()), { times: 1 });
   });
   await page.goto('/#/rooms');
   const field = page.getByLabel('Your name');

@@ -183,13 +183,13 @@ function closeTests(test: ContractTest): void {
 
 export function fetchSuite(test: ContractTest): void {
   test('the server lists its addresses', async ({ platform, origin }) => {
-    const answer = await platform.fetch(new URL('addresses', origin));
+    const answer = await platform.fetch(new URL('addresses', origin), 20_000);
     expect(answer.status).toBe(200);
     expect(await answer.json()).toBeInstanceOf(Array);
   });
 
   test('without a server, it rejects with a TypeError', async (rig) => {
     const url = new URL('addresses', rig.originWithoutServer());
-    await expect(rig.platform.fetch(url)).rejects.toThrow(new TypeError('Failed to fetch'));
+    await expect(rig.platform.fetch(url, 20_000)).rejects.toThrow(new TypeError('Failed to fetch'));
   });
 }

@@ -3,6 +3,7 @@ import { gzipSync } from 'node:zlib';
 import type { WebRtcDriver } from '#runtime/mesh/webrtc/channel-attempt.ts';
 import type { Platform, TabEvent } from '#runtime/platform/platform.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
+import { loopbackHeader } from '#signaling/rules/lan-address.ts';
 import { keyValueStorageOf, type SimulatedBrowser } from './browser.ts';
 import { claimSimulatedPeerId } from './peerjs.ts';
 import type { SimulatedSocket } from './server.ts';
@@ -19,6 +20,15 @@ export interface PageHost {
   readonly isHidden: boolean;
   reload(): void;
 }
+
+const loopback = { port: '49152', id: 'simulated' };
+
+/** A real `Response` would read its body outside the simulation's scheduler. */
+const answerOf = (status: number, body: string, headers = {}) => ({
+  status,
+  headers: new Headers(headers),
+  json: async () => JSON.parse(body),
+});
 
 export class SimulatedPage {
   readonly thread: SimulatedThread;
@@ -48,7 +58,8 @@ export class SimulatedPage {
         this.sockets.push(socket);
         return socket;
       },
-      fetch: () => this.#fetchAddresses(),
+      fetch: (url, timeoutMs) => this.#fetchAddresses(url, timeoutMs),
+      isFromSynodServer: () => true,
       fetchCode: (parts) =>
         new Promise((resolve, reject) => browser.code.load(parts, resolve, reject)),
       prefetchCode: (parts, signal) => browser.code.prefetch(parts, signal),
@@ -120,16 +131,28 @@ export class SimulatedPage {
   }
 
   /** A room asks its server only for the server's other addresses. */
-  #fetchAddresses(): ReturnType<MemberPlatform['fetch']> {
+  #fetchAddresses(url: URL, timeoutMs: number): ReturnType<MemberPlatform['fetch']> {
+    const { refusal } = this.#world.server;
     return new Promise((resolve, reject) => {
+      if (refusal === 'hangs') {
+        this.thread.post(timeoutMs, () => reject(new DOMException('Timed out', 'TimeoutError')));
+        return;
+      }
       this.thread.post(20, () => {
         const isAnswered = this.#world.server.isUp && this.thread.device.isReachable;
-        const addresses = this.#world.server.addresses.filter(
-          ({ kind }) => kind === 'public' || this.thread.device.traits.runsServer,
-        );
-        if (isAnswered) resolve({ status: 200, json: async () => addresses });
+        if (refusal) resolve(answerOf(refusal.status, refusal.body));
+        else if (isAnswered) resolve(this.#serverAnswerTo(url));
         else reject(new TypeError('Failed to fetch'));
       });
     });
+  }
+
+  #serverAnswerTo({ port }: URL) {
+    const { addresses } = this.#world.server;
+    if (addresses[0]?.kind === 'public') return answerOf(200, JSON.stringify(addresses));
+    if (!this.thread.device.traits.runsServer) return answerOf(200, '[]');
+    if (port === loopback.port)
+      return answerOf(200, JSON.stringify({ id: loopback.id, addresses }));
+    return answerOf(200, '[]', { [loopbackHeader]: `${loopback.port} ${loopback.id}` });
   }
 }

@@ -156,7 +156,9 @@ export class SimulatedServer {
   readonly #device: SimulatedDevice;
   /** What it tells a page on its own machine, best first. */
   addresses: readonly LanAddress[] = [];
-  /** What a proxy in front of the server does with each WebSocket. Plain requests always pass. */
+  /** What a tunnel answers to each plain request in the server's place; `null` passes them on. */
+  refusal: { readonly status: number; readonly body: string } | 'hangs' | null = null;
+  /** What a proxy in front of the server does with each WebSocket. */
   proxy: 'passes' | 'refuses' | 'hangs' = 'passes';
   thread: SimulatedThread;
   /** The metrics of the running process. */

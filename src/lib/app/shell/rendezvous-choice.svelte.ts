@@ -7,12 +7,12 @@ import { parseRoomCode } from '#signaling/rules/messages.ts';
 import {
   parseFounderId,
   findOtherSiteInvitation,
-  isOwnServerUp,
   parsePeerServerParams,
   roomHash,
   rendezvousFor,
 } from '#ui/base/addresses/addresses.ts';
 import { foreignIceHostsOf, peerServerHostsOf } from '#ui/base/addresses/peer-server-params.ts';
+import { isOwnServerUp, stunHostOf } from '#ui/base/addresses/server-addresses.ts';
 import { SiteAddress } from '#ui/base/addresses/site-address.svelte.ts';
 import { blockedSocketsText } from '#ui/base/kit/text/notices.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
@@ -35,21 +35,22 @@ export const needsNetworkText =
   'A room needs a network, and this device reaches no server. The demos, lessons and “Try alone” work without one.';
 
 export class RendezvousChoice {
-  /** Whether the page came from a Synod server; `null` until that is known. */
+  /** Whether the page came from a Synod server; `null` until that is known. No later answer turns `true` into `false`. */
   hasOwnServer = $state<boolean | null>(null);
   /** The chosen PeerServer; `null` for the page's own server. */
   place = $state.raw<PeerServerConfig | null>(null);
   readonly site: SiteAddress;
   readonly #platform: PagePlatform;
-  #discovery: Promise<void> | null = null;
+  #discovery: Promise<boolean> | null = null;
 
   constructor(platform: PagePlatform) {
     this.#platform = platform;
     this.site = new SiteAddress(platform);
+    if (platform.isFromSynodServer()) this.hasOwnServer = true;
   }
 
-  /** Probes for a Synod server, until the site has answered. On a static host, chooses a PeerServer. */
-  discover(): Promise<void> {
+  /** Probes for a Synod server, until the site has answered. On a static host, chooses a PeerServer. Resolves to whether it has answered. */
+  discover(): Promise<boolean> {
     return (this.#discovery ??= this.#discover());
   }
 
@@ -58,30 +59,38 @@ export class RendezvousChoice {
     const elsewhere = findOtherSiteInvitation(this.site.allUrls, typed);
     const code = parseRoomCode(typed);
     if (elsewhere !== null || code === null) return elsewhere;
-    await this.discover();
+    if (!this.hasOwnServer) await this.discover();
     return roomHash(
       { code, founder: parseFounderId(typed) },
       parsePeerServerParams(typed) ?? this.place,
     );
   }
 
-  async #discover(): Promise<void> {
-    this.hasOwnServer = await this.site.refresh();
-    if (this.hasOwnServer === null) this.#discovery = null;
+  async #discover(): Promise<boolean> {
+    const isSynodServer = await this.site.refresh();
+    this.hasOwnServer ||= isSynodServer;
+    if (isSynodServer === null) this.#discovery = null;
     if (this.hasOwnServer === false) this.place ??= publicPlace;
+    return isSynodServer !== null;
+  }
+
+  /** Whether to open the WebSocket, whatever a tunnel does to other requests. It has its own timeout and retries. */
+  get #expectsOwnServer(): boolean {
+    return this.hasOwnServer === true && this.#platform.isOnline();
   }
 
   /** Whether there is any server to try. A laptop without a network still reaches its own, so `onLine` cannot tell. */
   async isReachable(): Promise<boolean> {
-    await (this.#platform.isOnline() ? this.discover() : this.#discover());
-    return this.hasOwnServer !== null || (this.place !== null && this.#platform.isOnline());
+    if (this.#expectsOwnServer) return true;
+    const hasAnswered = await (this.#platform.isOnline() ? this.discover() : this.#discover());
+    return hasAnswered || (this.place !== null && this.#platform.isOnline());
   }
 
   /** If this page's site does not answer now, goes on without a server, so that a demo still runs. */
   async allowWithoutServer(): Promise<void> {
-    if (this.place === null)
-      await Promise.race([this.#discover(), delay(this.#platform.clock, siteAnswerMsMax)]);
-    if (this.hasOwnServer === null) this.giveUpOwnServer();
+    if (this.place !== null || this.#expectsOwnServer) return;
+    const late = delay(this.#platform.clock, siteAnswerMsMax);
+    if (!(await Promise.race([this.#discover(), late]))) this.giveUpOwnServer();
   }
 
   /** Chooses {@link offlinePlace}. The public PeerServer would be a third party that nobody has asked for. */
@@ -102,7 +111,7 @@ export class RendezvousChoice {
   async resolveFor(seat: Seat): Promise<ReturnType<typeof rendezvousFor>> {
     const used = await loadPeerServerConfig(seat);
     this.place ??= used;
-    return rendezvousFor(this.#platform, this.place);
+    return rendezvousFor(this.#platform, this.place, () => stunHostOf(this.site.choices));
   }
 
   /** The hosts besides this site that a room contacts. `named` are the STUN and TURN servers that our own server names. */

@@ -78,7 +78,10 @@ export interface PagePlatform extends Platform {
   openChannel(name: string): TabChannel | null;
   /** Opens a WebSocket. Never calls back before it returns. */
   openSocket(url: string, events: SocketEvents): Socket;
-  fetch(url: URL): Promise<Pick<Response, 'status' | 'json'>>;
+  /** Rejects if no answer comes within `timeoutMs`. */
+  fetch(url: URL, timeoutMs: number): Promise<Pick<Response, 'status' | 'headers' | 'json'>>;
+  /** Whether a Synod server has served this page, or the page of which this is the offline copy. */
+  isFromSynodServer(): boolean;
   /** Downloads the files of these parts into the browser's cache, without running them. Rejects on failure. */
   fetchCode(parts: readonly CodePart[]): Promise<void>;
   /** Like {@link fetchCode}, but in the background, and in the order of `parts`. Also rejects if `signal` aborts. */

@@ -25,6 +25,8 @@ export async function siteVersion(): Promise<SiteVersion> {
     const signal = AbortSignal.timeout(answerMs);
     const answer = await fetch('_app/version.json', { cache: 'no-cache', signal });
     const served = (await answer.json()) as { readonly version: unknown };
+    // A tunnel may refuse in JSON.
+    if (!answer.ok || typeof served.version !== 'string') return 'unreachable';
     return served.version === buildVersion ? 'same' : 'other';
   } catch {
     return 'unreachable';

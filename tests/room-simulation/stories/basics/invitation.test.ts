@@ -6,7 +6,7 @@ import { awaitsFirstGuest } from '#ui/screens/lobby/join-help.ts';
 import { present } from '../../../setup/present.ts';
 import type { Person } from '../../person.ts';
 import { viewOf } from '../helpers/screen.ts';
-import { expectOnScreens, inLobby, inRoom } from '../helpers/story.ts';
+import { expectOnScreens, inLobby, inRoom, waitFor } from '../helpers/story.ts';
 
 const laptop = { people: [{ runsServer: true }] };
 const at = (name: string, host: string): LanAddress => ({
@@ -60,6 +60,40 @@ test('with a public address, every tab invites to it, also the one at localhost'
     expect(people.map((person) => siteOf(person).isPublic)).toEqual([true, true]);
     expect(siteOf(ana).warning).toBe('');
   }, laptop));
+
+const refusals = [
+  ...[401, 403, 404, 407, 408, 429, 502].map((status) => ({ status, body: 'Refused' })),
+  { status: 200, body: '<h1>This tunnel is offline</h1>' },
+  { status: 200, body: '{"error":"offline"}' },
+  { status: 403, body: '[]' },
+  'hangs',
+];
+
+test.each(refusals)(
+  'a guest whose tunnel answers %j stays with its server, and gets in when that answers',
+  (refusal) =>
+    inLobby(async (room) => {
+      const { server } = room.world;
+      const url = 'https://tunnel.example/';
+      Object.assign(server, {
+        refusal,
+        proxy: 'refuses',
+        addresses: [publicAddressOf(new URL(url))],
+      });
+      const ben = room.invite();
+      await room.pass(25_000);
+      const { rendezvous, problem } = present(ben.tab.app);
+      expect([rendezvous.place, problem]).toEqual([
+        null,
+        'The server does not answer yet. Trying again.',
+      ]);
+      server.proxy = 'passes';
+      await waitFor(room, 30_000, () => ben.view);
+      server.refusal = null;
+      await waitFor(room, 60_000, () => ben.view?.header.inviteUrl.startsWith(url));
+      expect([...room.world.usedIceServers]).toEqual([]);
+    }),
+);
 
 test('the help of an empty lobby ends with the first guest', () =>
   inLobby(async (room, [ana]) => {

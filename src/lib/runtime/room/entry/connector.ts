@@ -39,7 +39,7 @@ export function roomConnectorFor(
   if (rendezvous.via === 'peers')
     return new PeerServerConnector({ ...rendezvous, platform, seat, clock, timeoutClock });
   return {
-    open: signalingOverWebSocket(platform, rendezvous.url),
+    open: signalingOverWebSocket(platform, rendezvous.url, rendezvous.stunHost),
     mayBeFounder: () => true,
     onSignalingEvent: () => undefined,
     source: (signaling) =>

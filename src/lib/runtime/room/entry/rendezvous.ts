@@ -21,8 +21,13 @@ export const peerServerConfigSchema = v.strictObject({
 export type PeerServerConfig = v.InferOutput<typeof peerServerConfigSchema>;
 
 export type Rendezvous =
-  /** `url`: `ws:` or `wss:` address of the signaling server. */
-  | { readonly via: 'server'; readonly url: string }
+  | {
+      readonly via: 'server';
+      /** The `ws:` or `wss:` address of the signaling server. */
+      readonly url: string;
+      /** For a page at `localhost`, its machine's current LAN address; otherwise empty. */
+      readonly stunHost?: () => string;
+    }
   | {
       readonly via: 'peers';
       readonly place: PeerServerConfig;

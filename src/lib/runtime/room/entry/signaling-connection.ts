@@ -1,6 +1,7 @@
 /**
  * The connection between a tab and the signaling of its room: a WebSocket to a server, or a call to the hosting tab.
  */
+import { stunHostParameter } from '#signaling/rules/lan-address.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import type { SignalingEntryRequest } from './signaling-events.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
@@ -25,19 +26,29 @@ export type OpenSignalingConnection = (
   events: SignalingConnectionEvents,
 ) => SignalingConnection;
 
-/** The URL query by which a proxy picks a server. It has only the room code's first letter, to keep codes out of logs. */
-function queryOf(entry: SignalingEntryRequest): string {
-  return entry.type === 'create' ? '' : `?room=${entry.code.slice(0, 1)}`;
+/**
+ * The query of a WebSocket's URL, with its `?`; it may be empty. A proxy picks a server by the room code's first letter.
+ * The rest of the code stays out of its logs.
+ */
+export function socketQueryOf(code: string, stunHost: string): string {
+  const query = new URLSearchParams();
+  if (code !== '') query.set('room', code.slice(0, 1));
+  if (stunHost !== '') query.set(stunHostParameter, stunHost);
+  return `?${query}`.replace(/\?$/, '');
 }
 
 /** A connection over a WebSocket to the server at `url`. */
 export function signalingOverWebSocket(
   platform: Pick<PagePlatform, 'openSocket'>,
   url: string,
+  stunHost: () => string = () => '',
 ): OpenSignalingConnection {
   return (entry, events) =>
-    platform.openSocket(url + queryOf(entry), {
-      message: (data) => events.onMessage(data),
-      close: (code) => events.onClose(code, ''),
-    });
+    platform.openSocket(
+      url + socketQueryOf(entry.type === 'create' ? '' : entry.code, stunHost()),
+      {
+        message: (data) => events.onMessage(data),
+        close: (code) => events.onClose(code, ''),
+      },
+    );
 }

@@ -7,14 +7,13 @@ import {
   peerServerConfigSchema,
 } from '#runtime/room/entry/rendezvous.ts';
 import * as v from 'valibot';
-import { lanAddressSchema, type LanAddress } from '#signaling/rules/lan-address.ts';
+import type { LanAddress } from '#signaling/rules/lan-address.ts';
 import { parseRoomCode } from '#signaling/rules/messages.ts';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
-import { delay } from '#runtime/platform/clock.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { iceParameter, peerServerNamedBy, queryOf, serverParameter } from './peer-server-params.ts';
 
-type Page = Pick<PagePlatform, 'href' | 'fetch'>;
+type Page = Pick<PagePlatform, 'href'>;
 
 /** The room that a link leads to. */
 export interface RoomLink {
@@ -42,9 +41,10 @@ export function signalUrl(page: Page): string {
 export function rendezvousFor(
   page: Page,
   place: PeerServerConfig | null,
+  stunHost: () => string = () => '',
 ): RendezvousOutcome | { ok: true; rendezvous: Rendezvous } {
   if (place !== null) return parseRendezvous(place, pageUrl(page));
-  return { ok: true, rendezvous: { via: 'server', url: signalUrl(page) } };
+  return { ok: true, rendezvous: { via: 'server', url: signalUrl(page), stunHost } };
 }
 
 /** The part of the page's address after `#` that leads into a room, or to a screen that watches it. */
@@ -109,32 +109,6 @@ export const withoutDeviceCode = (link: string): string =>
 export function findOtherSiteInvitation(own: readonly string[], pasted: string): string | null {
   const [link = null] = /https?:\/\/\S+?#\/r\/\S+/i.exec(pasted) ?? [];
   return link === null || own.some((url) => link.startsWith(`${url}#`)) ? null : link;
-}
-
-/** The addresses of the page's server that suit an invitation better than the page's own, best first. */
-export async function fetchLanAddresses(
-  page: Page,
-): Promise<LanAddress[] | 'no answer' | 'static host'> {
-  const here = new URL(pageUrl(page));
-  const answer = await page.fetch(new URL('addresses', here)).catch(() => null);
-  // A proxy answers with status 5xx when the server behind it is down.
-  if (!answer || answer.status >= 500) return 'no answer';
-  const listed: unknown = await answer.json().catch(() => null);
-  if (!Array.isArray(listed)) return 'static host';
-  const addresses = listed.filter((address) => v.is(lanAddressSchema, address));
-  // If the port differs from the page's, there is a proxy, and only the proxy knows the right address.
-  const isDirect = (url: string): boolean =>
-    isLocalhostUrl(here.href) && new URL(url).port === here.port;
-  return addresses.filter(({ kind, url }) => kind === 'public' || isDirect(url));
-}
-
-/** {@link isOwnServerUp} waits this long, in ms. */
-const ownServerAnswerMsMax = 3_000;
-
-/** Whether the page's own Synod server answers a plain request now. That says nothing about its WebSocket. */
-export async function isOwnServerUp(page: Page & Pick<PagePlatform, 'clock'>): Promise<boolean> {
-  const late = delay(page.clock, ownServerAnswerMsMax);
-  return Array.isArray(await Promise.race([fetchLanAddresses(page), late]));
 }
 
 /** This page's URL at another address of its server. */

@@ -3,13 +3,17 @@
  * was opened as `localhost`, the server lists the addresses of this machine, and the person may choose among them.
  */
 import { addressWarning, type LanAddress } from '#signaling/rules/lan-address.ts';
+import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
-import { fetchLanAddresses, isLocalhostUrl, pageUrl, pageUrlAt, seemsPublic } from './addresses.ts';
+import { isLocalhostUrl, pageUrl, pageUrlAt, seemsPublic } from './addresses.ts';
+import { askServer, fetchLanAddresses } from './server-addresses.ts';
 
 /** The storage key of the chosen network interface. We store its name, so the choice survives a new IP address. */
 const choiceKey = 'synod-interface';
 /** How often the page polls the server for its addresses. */
 const refreshMs = 3_000;
+/** After each failure in a row, the pause doubles up to this: a whole hall may be asking a busy tunnel. */
+const retryMsMax = 30_000;
 
 export class SiteAddress {
   /** The server's public address, or its LAN addresses, best first. Empty if the page's own address is right. */
@@ -21,7 +25,8 @@ export class SiteAddress {
   readonly #platform: PagePlatform;
   /** The last announced address, which guests may have scanned as a QR code. */
   #announced = $state.raw<LanAddress | null>(null);
-  #isFollowing = false;
+  #timer: TimerHandle | null = null;
+  #retryMs = refreshMs;
 
   constructor(platform: PagePlatform) {
     this.#platform = platform;
@@ -70,24 +75,37 @@ export class SiteAddress {
   }
 
   /**
-   * Fetches the server's addresses; a page at `localhost` then keeps polling. Resolves to `true` for a Synod server,
-   * `false` for a static host, and `null` if no server answers (the page came from the offline cache).
+   * Fetches the server's addresses, and retries until it has them. A page at `localhost` then keeps polling. Resolves to
+   * `true` for a Synod server, `false` for a static host, and `null` if neither answers.
    */
   async refresh(): Promise<boolean | null> {
-    const addresses = await fetchLanAddresses(this.#platform);
-    if (addresses === 'no answer') return null;
-    if (addresses === 'static host') return false;
+    const platform = this.#platform;
+    const answer = await askServer(platform);
+    if (answer === 'static host') return false;
+    if (answer === 'no answer') {
+      if (platform.isFromSynodServer()) this.#retry();
+      return null;
+    }
+    const addresses = await fetchLanAddresses(platform, answer);
+    if (addresses === null) {
+      this.#retry();
+      return true;
+    }
     this.#update(addresses);
-    if (isLocalhostUrl(this.#platform.href()) && !this.#isFollowing) this.#follow();
+    this.#retryMs = refreshMs;
+    if (isLocalhostUrl(platform.href())) this.#refreshAfter(refreshMs);
     return true;
   }
 
-  #follow(): void {
-    this.#isFollowing = true;
-    this.#platform.clock.setTimeout(
-      () => void this.refresh().then(() => this.#follow()),
-      refreshMs,
-    );
+  #retry(): void {
+    this.#refreshAfter(this.#retryMs);
+    this.#retryMs = Math.min(2 * this.#retryMs, retryMsMax);
+  }
+
+  #refreshAfter(ms: number): void {
+    const { clock } = this.#platform;
+    if (this.#timer !== null) clock.clear(this.#timer);
+    this.#timer = clock.setTimeout(() => void this.refresh(), ms);
   }
 
   #update(choices: readonly LanAddress[]): void {

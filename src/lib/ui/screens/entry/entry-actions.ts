@@ -27,7 +27,7 @@ export interface RendezvousActions {
 export interface RendezvousView {
   /** A PeerServer, or `null` for the server of this page. */
   readonly place: PeerServerConfig | null;
-  /** Whether the server of this page answers; `null` until that is known. */
+  /** Whether this page has a Synod server; `null` until that is known. */
   readonly hasOwnServer: boolean | null;
   readonly actions: RendezvousActions;
 }

@@ -1,19 +1,23 @@
 /** The state of the preflight page. */
 import { runPreflight, type PreflightResults } from '#runtime/room/entry/preflight.ts';
+import { socketQueryOf } from '#runtime/room/entry/signaling-connection.ts';
+import type { LanAddress } from '#signaling/rules/lan-address.ts';
+import { isLocalhostUrl, signalUrl } from '#ui/base/addresses/addresses.ts';
 import {
+  askServer,
   fetchLanAddresses,
-  isLocalhostUrl,
   isOwnServerUp,
-  signalUrl,
-} from '#ui/base/addresses/addresses.ts';
+  stunHostOf,
+} from '#ui/base/addresses/server-addresses.ts';
 import { preflightChecksOf, preflightSummary } from './check-results.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
 
-/** The hosts of this site. A page at `localhost` also gets a STUN server at its machine's LAN address. */
-async function findOwnHosts(): Promise<string[]> {
-  const found = isLocalhostUrl(location.href) ? await fetchLanAddresses(browserPagePlatform) : [];
-  const others = Array.isArray(found) ? found.map(({ url }) => new URL(url).hostname) : [];
-  return [location.hostname, ...others];
+/** The other addresses of this site. A page at `localhost` gets a STUN server at its machine's LAN address. */
+async function findOtherAddresses(): Promise<readonly LanAddress[]> {
+  if (!isLocalhostUrl(location.href)) return [];
+  const answer = await askServer(browserPagePlatform);
+  if (typeof answer === 'string') return [];
+  return (await fetchLanAddresses(browserPagePlatform, answer)) ?? [];
 }
 
 export class DeviceCheck {
@@ -43,10 +47,12 @@ export class DeviceCheck {
   async run(): Promise<void> {
     if (this.running) return;
     this.running = true;
-    const allowed = [...(await findOwnHosts()), ...this.#allowedHosts];
+    const others = await findOtherAddresses();
+    const ownHosts = [location.hostname, ...others.map(({ url }) => new URL(url).hostname)];
+    const allowed = [...ownHosts, ...this.#allowedHosts];
     const server = {
       mayContact: (host: string) => allowed.includes(host),
-      url: signalUrl(browserPagePlatform),
+      url: signalUrl(browserPagePlatform) + socketQueryOf('', stunHostOf(others)),
       isUp: () => isOwnServerUp(browserPagePlatform),
     };
     await runPreflight(server, (findings) => (this.#findings = findings));

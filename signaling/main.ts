@@ -4,7 +4,7 @@ import { isIPv4 } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { bannerOf } from './hosting/banner.ts';
 import type { RoomBus } from './cluster/bus.ts';
-import { openJsonLog, textLog, type ServerLog } from './hosting/log.ts';
+import { createServerLog, openJsonLog, textLog, type ServerLog } from './hosting/log.ts';
 import { addressChangedText, stunHostParameter } from './rules/lan-address.ts';
 import type { IceServers } from './rules/messages.ts';
 import { limitConnections, serveWithRateLimit, httpServerOptions } from './limits/connections.ts';
@@ -98,11 +98,15 @@ async function startMonitoring(
 
 async function addressesHandlerOf(
   server: Server,
-  { publicUrl }: ServerOptions,
+  { publicUrl, tls }: ServerOptions,
   log: ServerLog,
 ): Promise<AddressesHandler> {
   if (publicUrl) return (_, response) => respondWithJson(response, [publicAddressOf(publicUrl)]);
-  return openLoopbackPort(server).catch(() => {
+  // The page's server has the same files, and reports all about them.
+  const silentLog = createServerLog(() => undefined);
+  const tlsServer = tls ? createTlsServer(tls, httpServerOptions, silentLog) : undefined;
+  if (typeof tlsServer === 'string') fail(tlsServer);
+  return openLoopbackPort(server, tlsServer).catch(() => {
     log.warn('Cannot listen on 127.0.0.1. To invite others, open the page at its network address.');
     return respondWithoutAddresses;
   });

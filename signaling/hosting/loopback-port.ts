@@ -7,7 +7,6 @@
 import { randomUUID } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { Server as TlsServer } from 'node:tls';
 import { loopbackHeader, type LoopbackAnswer } from '../rules/lan-address.ts';
 import { hasLoopbackName, isLocalRequest } from './client-address.ts';
 import { findAddresses, isWildcardHost, lanAddressesOf, serverUrlOf } from './lan-addresses.ts';
@@ -21,12 +20,20 @@ export type AddressesHandler = (request: IncomingMessage, response: ServerRespon
 export const respondWithoutAddresses: AddressesHandler = (_, response) =>
   respondWithJson(response, []);
 
-/** Opens the loopback port of `site`, which must be listening, and closes it with `site`. */
-export async function openLoopbackPort(site: Server): Promise<AddressesHandler> {
+/**
+ * Opens the loopback port of `site`, which must be listening, and closes it with `site`.
+ *
+ * @param tlsServer if `site` has https, a further server with its certificate. WebKit lets no https page ask loopback over
+ *   http. The plain port stays, because a person may have accepted a self-signed certificate for one port only.
+ */
+export async function openLoopbackPort(
+  site: Server,
+  tlsServer?: Server,
+): Promise<AddressesHandler> {
   const { address: host, port: sitePort } = site.address() as AddressInfo;
   // At one address, the server is either out of others' reach, or no page has it as `localhost`.
   if (!isWildcardHost(host)) return respondWithoutAddresses;
-  const scheme = site instanceof TlsServer ? 'https' : 'http';
+  const scheme = tlsServer ? 'https' : 'http';
   const own = new URL(serverUrlOf(scheme, 'localhost', sitePort));
   const id = randomUUID();
 
@@ -36,7 +43,7 @@ export async function openLoopbackPort(site: Server): Promise<AddressesHandler> 
     return url?.protocol === own.protocol && url.port === own.port && hasLoopbackName(url.host);
   }
 
-  const server = createServer((request, response) => {
+  const answerWithAddresses: AddressesHandler = (request, response) => {
     const { origin = '' } = request.headers;
     if (!isLocalRequest(request) || !isOwnPage(origin))
       return respondWithText(response, 403, `This port is only for Synod's page at ${own.href}.`);
@@ -45,13 +52,17 @@ export async function openLoopbackPort(site: Server): Promise<AddressesHandler> 
       const answer: LoopbackAnswer = { id, addresses: lanAddressesOf(found, scheme, sitePort) };
       respondWithJson(response, answer);
     });
-  });
-  const port = await listenOnPort(server, { port: 0, host: '127.0.0.1' });
-  site.once('close', () => server.close());
+  };
+  const ports: number[] = [];
+  for (const server of tlsServer ? [createServer(), tlsServer] : [createServer()]) {
+    server.on('request', answerWithAddresses);
+    ports.push(await listenOnPort(server, { port: 0, host: '127.0.0.1' }));
+    site.once('close', () => server.close());
+  }
 
   return (request, response) => {
     if (isLocalRequest(request) && isOwnPage(`${scheme}://${request.headers.host}`))
-      response.setHeader(loopbackHeader, `${port} ${id}`);
+      response.setHeader(loopbackHeader, [id, ...ports].join(' '));
     respondWithoutAddresses(request, response);
   };
 }

@@ -14,7 +14,10 @@ export const lanAddressSchema = v.object({
 });
 export type LanAddress = Readonly<v.InferOutput<typeof lanAddressSchema>>;
 
-/** A header of the answer to `/addresses`: the server's loopback port, a space, and the id in that port's answers. */
+/**
+ * A header of the answer to `/addresses`. It has, separated by spaces: the id in the answers of the server's loopback port,
+ * that port, and with `--cert` another one for https.
+ */
 export const loopbackHeader = 'Synod-Loopback';
 
 export const loopbackAnswerSchema = v.object({

@@ -22,7 +22,7 @@ const askAt = (host: string): string => `
   const options = { headers: { host: 'localhost:3000', origin: 'http://localhost:3000' }, agent: false };
   http.get('http://${host}:3000/addresses', options, (answer) => {
     answer.pipe(process.stdout);
-    const port = parseInt(answer.headers['synod-loopback']);
+    const port = answer.headers['synod-loopback']?.split(' ')[1];
     if (port) http.get('http://${host}:' + port, options, (lan) => lan.pipe(process.stdout));
   });
   const socket = new (require('ws'))('ws://${host}:3000/signal', options);

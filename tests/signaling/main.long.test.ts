@@ -144,7 +144,7 @@ test('[T8] the loopback port gives the LAN addresses only to the server’s own 
   expect(await loopbackFor(`tunnel.example:${port}`)).toBeUndefined();
   expect(await loopbackFor(`localhost:${port + 1}`)).toBeUndefined();
   expect(await loopbackFor(local, { 'x-forwarded-for': '127.0.0.1' })).toBeUndefined();
-  const [loopbackPort, id] = (await loopbackFor(local)).split(' ');
+  const [id, loopbackPort] = (await loopbackFor(local)).split(' ');
   const askLoopback = (headers: object, host = `127.0.0.1:${loopbackPort}`) =>
     ask(Number(loopbackPort), '/addresses', host, headers);
 

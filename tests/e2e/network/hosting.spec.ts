@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url';
 import type { BrowserContext, Page } from '@playwright/test';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { findTheLiarLesson } from '#features/workshop/lessons/content/byzantine/find-the-liar.ts';
+import { findAddresses } from '#signaling/hosting/lan-addresses.ts';
 import { answerTextOf } from '../../features/workshop/lessons/lesson-text.ts';
 import { lightLaunchOptions } from '../../setup/chromium.ts';
 import { missingHostingPackages, startHosting, startHttpsServer } from '../../setup/hosting.ts';
@@ -24,7 +25,15 @@ import { foreignPage, sharedIframe } from '../helpers/embedding.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { savedStatements } from '../helpers/forensics.ts';
 import { followLink, loadFresh } from '../helpers/navigation.ts';
-import { buttonNamed, openRoom, press, tabAt, waitCommitted, writeKey } from '../helpers/room.ts';
+import {
+  buttonNamed,
+  openRoom,
+  press,
+  startRoom,
+  tabAt,
+  waitCommitted,
+  writeKey,
+} from '../helpers/room.ts';
 import { replayInPage, saveRun } from '../helpers/saved-run.ts';
 import { startStaticHost } from '../helpers/static-host.ts';
 import { builtVersion, expectCachedVersion } from '../helpers/upgrade.ts';
@@ -176,6 +185,20 @@ withCertificate(
     await watchMoment(page, workshop.replaceAll(site.url, host.url));
     await site.stop();
     await watchMoment(page, workshop);
+  },
+);
+
+withCertificate(
+  'with --cert, a page at localhost invites by the LAN address, even if it may not use http',
+  async ({ page, site }) => {
+    const [lan] = await findAddresses();
+    test.skip(lan === undefined, 'needs a network');
+    // As WebKit does.
+    await page.route('http://127.0.0.1:*/addresses', (route) => route.abort());
+    await startRoom(page, 'Ana', site.url);
+    expect(new URL(await page.getByLabel('Invite link').inputValue()).hostname).toContain(
+      lan.address,
+    );
   },
 );
 

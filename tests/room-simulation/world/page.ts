@@ -153,6 +153,6 @@ export class SimulatedPage {
     if (!this.thread.device.traits.runsServer) return answerOf(200, '[]');
     if (port === loopback.port)
       return answerOf(200, JSON.stringify({ id: loopback.id, addresses }));
-    return answerOf(200, '[]', { [loopbackHeader]: `${loopback.port} ${loopback.id}` });
+    return answerOf(200, '[]', { [loopbackHeader]: `${loopback.id} ${loopback.port}` });
   }
 }

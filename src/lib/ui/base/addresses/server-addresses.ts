@@ -53,11 +53,17 @@ export async function fetchLanAddresses(
   page: Page,
   { addresses, loopback }: ServerAnswer,
 ): Promise<readonly LanAddress[] | null> {
-  const [, port, id] = /^(\d+) (.+)$/.exec(loopback) ?? [];
+  const [, id = '', port, tlsPort] = /^(\S+) (\d+)(?: (\d+))?$/.exec(loopback) ?? [];
   if (port === undefined || !isLocalhostUrl(page.href())) return addresses;
+  const found = await askLoopback(page, `http://127.0.0.1:${port}`, id);
+  if (found !== null || tlsPort === undefined) return found;
+  // WebKit lets no https page use http. The certificate is known to be accepted only for the page's own name.
+  return askLoopback(page, `https://${new URL(page.href()).hostname}:${tlsPort}`, id);
+}
+
+async function askLoopback(page: Page, origin: string, id: string): Promise<LanAddress[] | null> {
   try {
-    const url = new URL(`http://127.0.0.1:${port}/addresses`);
-    const answer = await page.fetch(url, timeoutMs.loopback);
+    const answer = await page.fetch(new URL('/addresses', origin), timeoutMs.loopback);
     const found = v.parse(loopbackAnswerSchema, await answer.json());
     // Behind a forward, the server is on another machine, and this port may belong to any program.
     return found.id === id ? found.addresses : null;

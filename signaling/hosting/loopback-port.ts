@@ -4,7 +4,7 @@
  * The page's own port cannot do that: a visitor of a TCP forward also comes from loopback, and may send any header. So
  * `/addresses` only names a second port, which listens on loopback, and which a forward does not carry.
  */
-import { randomUUID } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { loopbackHeader, type LoopbackAnswer } from '../rules/lan-address.ts';
@@ -35,7 +35,7 @@ export async function openLoopbackPort(
   if (!isWildcardHost(host)) return respondWithoutAddresses;
   const scheme = tlsServer ? 'https' : 'http';
   const own = new URL(serverUrlOf(scheme, 'localhost', sitePort));
-  const id = randomUUID();
+  const id = randomBytes(16).toString('hex');
 
   /** A page at another port is another program's, or comes through a mapped port, where our addresses may not work. */
   function isOwnPage(origin: string): boolean {

@@ -8,6 +8,7 @@ const reloadsKey = 'synod-reloads';
 const reloadsMax = 3;
 const windowMs = 300_000;
 const retryMs = 2_000;
+const answerMsMax = 20_000;
 
 export class AutomaticReload {
   readonly #platform: PagePlatform;
@@ -34,9 +35,9 @@ export class AutomaticReload {
   }
 }
 
-/** A phone that wakes may have no network yet. A reload would then end on the browser's error page, and stay there. */
+/** A phone that wakes may have no network yet, or a tunnel may refuse. A reload would then end on an error page, and stay there. */
 const canLoadPage = (platform: PagePlatform): Promise<boolean> =>
-  platform.fetch(new URL(platform.href())).then(
-    ({ status }) => status < 500,
+  platform.fetch(new URL(platform.href()), answerMsMax).then(
+    ({ status }) => status === 200,
     () => false,
   );

@@ -3,6 +3,7 @@
   import AppLoader from '#app/pages/AppLoader.svelte';
   import { guardDoublePresses } from '#ui/base/kit/double-press.ts';
   import UpgradeWatcher from '#ui/base/upgrade/UpgradeWatcher.svelte';
+  import WorkWatcher from '#ui/base/work/WorkWatcher.svelte';
 
   const { children }: { children: Snippet } = $props();
 
@@ -15,5 +16,6 @@
   });
 </script>
 
+<WorkWatcher />
 <AppLoader {children} />
 <UpgradeWatcher />

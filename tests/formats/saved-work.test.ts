@@ -83,8 +83,8 @@ test.each([
   const passed = { [id]: sourceDigest(lie) };
   browserStorage.set(key, JSON.stringify({ source: lie, isForeign: false, earlier: [], passed }));
   const draft = new CodeDraft(lieDraftName(present(parseLieAddress(id)).subject), '');
-  browserStorage.drop(key);
   expect([draft.source, draft.passStatus(id)]).toEqual([lie, 'passed']);
+  browserStorage.drop(key);
 });
 
 test('the link of a Raft opens with its stage and its run', () => {

@@ -51,7 +51,7 @@ test('the branches that a tab of 0.7.0 has kept come back', async () => {
   const cluster = new SimulatedCluster();
   onTestFinished(() => cluster.close());
   for (const [key, text] of Object.entries(sessionStorage)) tabStorage.set(key, text);
-  await cluster.restore(present(keptRunAt(tabStorage, address)));
+  await cluster.restore(present(keptRunAt(address)));
   const branches = [];
   for (const { number, script } of cluster.branches) {
     await cluster.goTo(number, script.until);

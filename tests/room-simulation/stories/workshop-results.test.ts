@@ -70,6 +70,32 @@ test('options that are ticked in the lobby, on the wall or a remote, outlast a r
     await expectOnScreens(room, [wall], (one) => slideOn(one)?.topScores?.[0]?.name, 'Ben');
   }, onePhone));
 
+test('a wall with a full disk says so, and confirms no open vote until it is stored', () =>
+  inLobby(
+    async (room, [wall, ben]) => {
+      await becomeWall(room);
+      await startLesson(room, wall, { agenda: quiz, index: 0 });
+      await expectOnScreens(room, [ben], questionOn, question.text);
+      const { seat, platform } = sessionOf(wall);
+      seat.put = () => Promise.resolve({ ok: false, error: 'The disk is full.' });
+      roomLessonsOf(ben).answer(1);
+      await expectOnScreens(room, [wall], turnoutTextOn, '1 of 2');
+      await room.pass(3_000);
+      expect(slideOn(ben)?.own).toMatchObject({ chosen: 1, isCounted: false });
+      expect(platform.unsavedWork.all).toContainEqual(
+        expect.objectContaining({ label: 'the votes and results', saveFile: expect.any(Function) }),
+      );
+
+      delete seat.put;
+      await waitFor(room, screenWaitMsMax, () => slideOn(ben)?.own?.isCounted);
+      await waitFor(room, screenWaitMsMax, () => platform.unsavedWork.all.length === 0);
+      ben.tab.close();
+      await reload(room, wall);
+      expect([...controllerOf(wall).ballots.newest().values()]).toMatchObject([{ answer: 1 }]);
+    },
+    { people: plainDevices(3) },
+  ));
+
 describe('a vote waits for a phone that needs 40 s to return', () => {
   test.each([
     ['after a reload of the wall', 'links'],

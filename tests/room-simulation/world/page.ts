@@ -2,6 +2,7 @@
 import { gzipSync } from 'node:zlib';
 import type { WebRtcDriver } from '#runtime/mesh/webrtc/channel-attempt.ts';
 import type { Platform, TabEvent } from '#runtime/platform/platform.ts';
+import { UnsavedWork } from '#runtime/platform/unsaved-work.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { keyValueStorageOf, type SimulatedBrowser } from './browser.ts';
 import { claimSimulatedPeerId } from './peerjs.ts';
@@ -41,6 +42,7 @@ export class SimulatedPage {
       ...this.#platformOf(thread),
       browserStorage: keyValueStorageOf(browser.notes, thread),
       tabStorage: keyValueStorageOf(tab.notes, thread),
+      unsavedWork: new UnsavedWork(),
       locks: () => locks,
       openChannel: (name) => browser.openChannel(thread, name),
       openSocket: (_, events) => {

@@ -42,6 +42,14 @@ test.each(Object.keys(storages) as (keyof typeof storages)[])(
   },
 );
 
+test('a refused value does not hide a newer one of another tab', () => {
+  fill(localStorage);
+  browserStorage.set('name', 'Ana');
+  localStorage.clear();
+  localStorage.setItem('name', 'Ben');
+  expect(browserStorage.get('name')).toBe('Ben');
+});
+
 test('a page that was not reloaded takes no values from its window’s name', () => {
   const { name } = window;
   window.name = 'synod-tab?planted=yes';

@@ -1,15 +1,22 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import type { Json } from '#protocols/shared/contract/replica.ts';
+import { UnsavedWork } from '#runtime/platform/unsaved-work.ts';
 import { MemberStorage } from '#runtime/room/seats/member-storage.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { memoryStorage } from './memory-storage.ts';
 
-const newTab = () => ({ tabStorage: memoryStorage(50), browserStorage: memoryStorage(50) });
+const newTab = () => ({
+  tabStorage: memoryStorage(50),
+  browserStorage: memoryStorage(50),
+  unsavedWork: new UnsavedWork(),
+});
+
+const disks = new Map<MemberStorage, Map<string, Json>>();
 
 function storageOf(member: number, platform = newTab(), code = 'AAAAAA'): MemberStorage {
   const disk = new Map<string, Json>();
-  return new MemberStorage({
+  const storage = new MemberStorage({
     platform,
     code,
     seat: {
@@ -21,6 +28,8 @@ function storageOf(member: number, platform = newTab(), code = 'AAAAAA'): Member
       },
     },
   });
+  disks.set(storage, disk);
+  return storage;
 }
 
 test('a stored value comes back only if it fits the schema', async () => {
@@ -45,6 +54,16 @@ test('an older value does not outlive a newer one that the browser has refused',
   token.save('old');
   token.save('new'.repeat(20));
   expect(token.load()).toBeNull();
+});
+
+test('work that cannot be read outlasts the next write', async () => {
+  const storage = storageOf(0);
+  await storage.onDisk('votes', v.string()).save('of a newer Synod');
+  const votes = storage.workOnDisk('votes', v.number(), { label: 'the votes' });
+  expect(await votes.load()).toBeNull();
+  await Promise.all([votes.save(1), votes.save(2)]);
+  expect(await votes.load()).toBe(2);
+  expect([...disks.get(storage).values()]).toContain('of a newer Synod');
 });
 
 test('a flag holds only for the member who has set it', () => {

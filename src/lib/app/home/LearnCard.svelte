@@ -5,14 +5,14 @@
   import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
 
   /** Opens the first lesson, or continues the one where the user stopped. */
-  const { bookmark, done } = readCourseProgress();
+  const { bookmark, done } = $derived(readCourseProgress());
 
   function nextStep() {
     if (bookmark) return { href: `#/lessons/${bookmark.id}`, label: `Continue: ${bookmark.title}` };
     if (done.length > 0) return { href: '#/learn', label: 'Choose a lesson' };
     return { href: '#/lessons/one-list', label: 'Take the first lesson' };
   }
-  const { href, label } = nextStep();
+  const { href, label } = $derived(nextStep());
 </script>
 
 <ActionCard

@@ -200,7 +200,9 @@ export class RoomPrinterDriver {
 
   #storage(): PrintServerStorage {
     const { id } = this.#config;
-    const value = this.#room.storage.inTab<StoredState>('printer', storedStateSchema);
+    const value = this.#room.storage.inTab<StoredState>('printer', storedStateSchema, {
+      label: 'your print job',
+    });
     const last = value.load();
     return {
       stored: last?.id === id ? last.state : null,

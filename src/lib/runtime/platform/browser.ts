@@ -5,6 +5,7 @@ import {
   openBroadcastChannel,
   reloadWithTabStorage,
   tabStorage,
+  unsavedWork,
 } from './site-data.ts';
 import { fetchCode, prefetchCode } from '#runtime/version/prefetch.ts';
 import { browserThreadPlatform } from './browser-thread.ts';
@@ -25,6 +26,7 @@ export const browserPagePlatform: PagePlatform = {
   ...browserThreadPlatform,
   browserStorage,
   tabStorage,
+  unsavedWork,
   locks: () => optional().locks ?? null,
   openChannel: openBroadcastChannel,
   openSocket,

@@ -7,6 +7,7 @@
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 import type { CodePart } from '#runtime/version/member-files.ts';
 import type { Clock } from './clock.ts';
+import type { UnsavedWork } from './unsaved-work.ts';
 
 /** The services that every thread has, whether it is a page or a worker. */
 export interface Platform {
@@ -72,6 +73,7 @@ export interface PagePlatform extends Platform {
   readonly browserStorage: KeyValueStorage;
   /** Storage for this tab only. It survives a reload, and a duplicated tab starts with a copy. */
   readonly tabStorage: KeyValueStorage;
+  readonly unsavedWork: UnsavedWork;
   /** Web Locks; `null` without a secure context. */
   locks(): WebLocks | null;
   /** A channel between this browser's tabs; `null` if the browser refuses it. */

@@ -1,29 +1,38 @@
 /**
  * Small values that a page stores in its browser, outside the disks of its seats. A browser may refuse them at any
  * moment: because of a setting or a private window, when space runs out, or when its owner clears the site's data.
- * Refused values last as long as the page. Only this file uses `localStorage` and `sessionStorage`, because where they
- * are refused, even naming them throws.
+ * A refused value lasts as long as the page, or until another tab stores a newer one. Only this file uses `localStorage`
+ * and `sessionStorage`, because where they are refused, even naming them throws.
  */
 import type { KeyValueStorage } from './platform.ts';
+import { UnsavedWork } from './unsaved-work.ts';
 
 class FallbackStorage implements KeyValueStorage {
   readonly #storage: () => Storage;
-  /** An in-memory fallback for the values that the browser refused to store. */
-  readonly #refused = new Map<string, string>();
+  /** The values that the browser refused to store, each with the stored value that it was to replace. */
+  readonly #refused = new Map<string, { value: string; replaced: string | null }>();
 
   constructor(storage: () => Storage) {
     this.#storage = storage;
   }
 
   get(key: string): string | null {
-    return this.#refused.get(key) ?? this.#tryStorage((storage) => storage.getItem(key));
+    const stored = this.#stored(key);
+    if (stored !== null && stored !== this.#refused.get(key)?.replaced) this.#refused.delete(key);
+    return this.#refused.get(key)?.value ?? stored;
   }
 
   set(key: string, value: string): boolean {
-    this.#refused.delete(key);
-    const taken = this.#tryStorage((storage) => (storage.setItem(key, value), true));
-    if (!taken) this.#refused.set(key, value);
-    return taken ?? false;
+    const isTaken = this.trySet(key, value);
+    if (!isTaken) this.#refused.set(key, { value, replaced: this.#stored(key) });
+    return isTaken;
+  }
+
+  /** Like {@link set}, but a refusal changes nothing. */
+  trySet(key: string, value: string): boolean {
+    const isTaken = this.#tryStorage((storage) => (storage.setItem(key, value), true)) ?? false;
+    if (isTaken) this.#refused.delete(key);
+    return isTaken;
   }
 
   drop(key: string): void {
@@ -36,6 +45,10 @@ class FallbackStorage implements KeyValueStorage {
       ...this.#refused.keys(),
       ...(this.#tryStorage((storage) => Object.keys(storage)) ?? []),
     ];
+  }
+
+  #stored(key: string): string | null {
+    return this.#tryStorage((storage) => storage.getItem(key));
   }
 
   #tryStorage<T>(operation: (storage: Storage) => T): T | null {
@@ -73,6 +86,8 @@ export const browserStorage = new FallbackStorage(() => localStorage);
 
 /** Values of this tab. They survive a reload, and a duplicated tab starts with a copy. */
 export const tabStorage = new TabStorage(() => sessionStorage);
+
+export const unsavedWork = new UnsavedWork();
 
 /** Marks a window's name that holds the values of {@link tabStorage}. The name outlasts a reload without any storage. */
 const namePrefix = 'synod-tab?';

@@ -209,7 +209,8 @@ describe('the disk', () => {
     const writes: { ballots: StoredBallots; end: () => void }[] = [];
     const confirmedIds: MemberId[] = [];
     const counter = new VoteCounter({
-      write: (ballots) => new Promise<void>((end) => writes.push({ ballots, end })),
+      write: (ballots) =>
+        new Promise((resolve) => writes.push({ ballots, end: () => resolve({ ok: true }) })),
       moderation: new ModerationFixture({}).moderation,
       confirmed: (changed) => confirmedIds.push(...changed),
     });

@@ -35,9 +35,9 @@ async function opened(setup: SimulationSetup): Promise<SimulatedCluster> {
 }
 
 async function reloaded(snapshot: ClusterSnapshot): Promise<SimulatedCluster> {
-  keepRun(tabStorage, snapshot, '#/here');
+  keepRun(snapshot, '#/here');
   const cluster = newCluster();
-  await cluster.restore(present(keptRunAt(tabStorage, '#/here')));
+  await cluster.restore(present(keptRunAt('#/here')));
   return cluster;
 }
 
@@ -96,22 +96,22 @@ test('a run is kept only under its newest address, and old runs make room', asyn
     ...small,
     carriedStore: { entries: [], total: 0, holder: 'x'.repeat(share * keptCharactersMax) },
   });
-  const kept = () => ['a', 'b', 'c', 'd'].filter((address) => keptRunAt(tabStorage, address));
-  keepRun(tabStorage, small, 'a');
-  keepRun(tabStorage, sized(0.6), 'b', 'a');
-  keepRun(tabStorage, small, 'c');
+  const kept = () => ['a', 'b', 'c', 'd'].filter((address) => keptRunAt(address));
+  keepRun(small, 'a');
+  keepRun(sized(0.6), 'b', 'a');
+  keepRun(small, 'c');
   expect(kept()).toEqual(['b', 'c']);
-  expect(keepRun(tabStorage, sized(1), 'd')).toBe(false);
+  expect(keepRun(sized(1), 'd')).toBe(false);
   expect(kept()).toEqual(['b', 'c']);
-  keepRun(tabStorage, sized(0.6), 'd');
+  keepRun(sized(0.6), 'd');
   expect(kept()).toEqual(['c', 'd']);
 });
 
 test('a damaged run is ignored', async () => {
   const snapshot = (await opened(paused('raft'))).snapshot();
-  keepRun(tabStorage, { ...snapshot, shown: 2 }, 'a');
-  keepRun(tabStorage, { ...snapshot, epochs: [] }, 'b');
-  expect([keptRunAt(tabStorage, 'a'), keptRunAt(tabStorage, 'b')]).toEqual([null, null]);
+  keepRun({ ...snapshot, shown: 2 }, 'a');
+  keepRun({ ...snapshot, epochs: [] }, 'b');
+  expect([keptRunAt('a'), keptRunAt('b')]).toEqual([null, null]);
   tabStorage.set('synod-runs', '{');
-  expect(keptRunAt(tabStorage, 'a')).toBeNull();
+  expect(keptRunAt('a')).toBeNull();
 });

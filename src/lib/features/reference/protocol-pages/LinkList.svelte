@@ -16,7 +16,7 @@
   }
   const { title, hint, list }: Props = $props();
   const noun = $derived(title.toLowerCase());
-  const progress = readCourseProgress();
+  const progress = $derived(readCourseProgress());
 </script>
 
 {#snippet row({ href, title, remark, lesson }: ArticleLink)}

@@ -9,6 +9,7 @@ import {
 } from '#features/workshop/lessons/messages.ts';
 import { Ballots, ballotsSchema } from '#features/workshop/lessons/votes/ballots.ts';
 import { recountedRecord } from '#features/workshop/lessons/votes/recount.ts';
+import type { WorkDescription } from '#runtime/platform/unsaved-work.ts';
 import type { DiskValue } from '#runtime/room/seats/member-storage.ts';
 import type { WorkshopRoom } from './workshop-room.ts';
 
@@ -16,6 +17,23 @@ import type { WorkshopRoom } from './workshop-room.ts';
 export interface WorkshopResults {
   readonly records: readonly LessonRecord[];
   readonly ballots: Ballots;
+}
+
+/** Describes results that a facilitator's browser may refuse. Their files are the tables of the sheet *Results*. */
+export function resultsWork(
+  handle: WorkshopRoom,
+  label: string,
+  resultsNow: () => WorkshopResults | null,
+): WorkDescription {
+  async function saveTables(): Promise<void> {
+    const { saveResultsCsv } = await import('#features/workshop/ui/results/save.ts');
+    const results = resultsNow();
+    if (!results) return;
+    saveResultsCsv(handle, results, 'question');
+    const polls = results.records.flatMap((record) => record.polls);
+    if (polls.some(({ isByName }) => isByName)) saveResultsCsv(handle, results, 'person');
+  }
+  return { label, saveFile: () => void saveTables() };
 }
 
 const storedSchema = v.array(
@@ -35,7 +53,9 @@ export class EarlierWorkshops {
 
   constructor(handle: WorkshopRoom) {
     this.#handle = handle;
-    this.#stored = handle.room.storage.onDisk('earlier-workshops', storedSchema);
+    const last = (): WorkshopResults => this.resultsOf(this.#workshops.length - 1);
+    const work = resultsWork(handle, 'the earlier workshop', last);
+    this.#stored = handle.room.storage.workOnDisk('earlier-workshops', storedSchema, work);
     this.#loaded = this.#stored.load().then((stored) => (this.#workshops = stored ?? []));
   }
 
@@ -64,6 +84,9 @@ export class EarlierWorkshops {
     const replacedAt = this.#handle.room.clock.wallClock();
     const workshop = { replacedAt, records, ballots: ballots.stored };
     await this.#loaded;
+    // The first read may have failed.
+    const stored = this.#workshops.length === 0 ? await this.#stored.load() : null;
+    if (stored && this.#workshops.length === 0) this.#workshops = stored;
     this.#workshops = [...this.#workshops, workshop];
     await this.#stored.save(this.#workshops);
   }

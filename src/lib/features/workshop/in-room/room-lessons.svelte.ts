@@ -46,6 +46,7 @@ import { customTitleOf } from '#features/workshop/ui/lessons/agendas/agenda-item
 import { pendingAgenda } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
 import { LessonControls } from './lesson-controls.svelte.ts';
 import { LiveScenePacer } from './live-scene-pacer.ts';
+import { resultsWork } from './earlier-workshops.ts';
 import { RoomVotes } from './room-votes.ts';
 import { AgendaSender } from './agenda-sender.ts';
 import type { WorkshopRoom } from './workshop-room.ts';
@@ -137,9 +138,14 @@ export class RoomLessons implements LessonActions {
     const { room } = handle;
     this.handle = handle;
     this.#screen = screen;
-    this.#storedWorkshop = room.storage.onDisk('lessons', storedWorkshopSchema);
-    this.#storedParticipant = room.storage.inTab('lessons', savedParticipantSchema);
-    this.#votes = new RoomVotes(handle, (from, vote) => this.controller?.onVote(from, vote));
+    const results = resultsWork(handle, 'the votes and results', () => this.controller);
+    this.#storedWorkshop = room.storage.workOnDisk('lessons', storedWorkshopSchema, results);
+    this.#storedParticipant = room.storage.inTab('lessons', savedParticipantSchema, {
+      label: 'your place in the lesson',
+    });
+    this.#votes = new RoomVotes(handle, results, (from, vote) =>
+      this.controller?.onVote(from, vote),
+    );
     this.controls = new LessonControls(handle, screen.seatChoice, () => this.#tick());
     this.#agendaSender = new AgendaSender(room, handle.cipher);
     this.#replica = handle.openReplica({

@@ -15,6 +15,7 @@ import {
   type OwnAudienceVotes,
   type AudienceVote,
 } from '#runtime/hall/content.ts';
+import type { WorkDescription } from '#runtime/platform/unsaved-work.ts';
 import type { DiskValue, TabValue } from '#runtime/room/seats/member-storage.ts';
 import {
   ownAnswer,
@@ -49,13 +50,20 @@ export class RoomVotes {
   readonly #shared = new Map<MemberId, number>();
   #sharedAt = 0;
 
-  /** @param onVote called with each vote that reaches this tab while it presents */
-  constructor(handle: WorkshopRoom, onVote: (from: MemberId, vote: AudienceVote) => void) {
+  /**
+   * @param results what the page says and offers if the browser refuses the ballots
+   * @param onVote called with each vote that reaches this tab while it presents
+   */
+  constructor(
+    handle: WorkshopRoom,
+    results: WorkDescription,
+    onVote: (from: MemberId, vote: AudienceVote) => void,
+  ) {
     const { storage } = handle.room;
     this.#handle = handle;
     this.#onVote = onVote;
-    this.#storedVote = storage.inTab('votes', audienceVoteSchema);
-    this.#storedBallots = storage.onDisk('votes', ballotsSchema);
+    this.#storedVote = storage.inTab('votes', audienceVoteSchema, { label: 'your answer' });
+    this.#storedBallots = storage.workOnDisk('votes', ballotsSchema, results);
     this.#vote = this.#storedVote.load();
     this.counter = new VoteCounter({
       write: (ballots) => this.#storedBallots.save(ballots),

@@ -1,6 +1,7 @@
 /**
- * Counts and stores the audience's votes in a facilitator's tab. A vote is acknowledged only once it is on disk. Votes
- * that arrive close together share one write (group commit).
+ * Counts and stores the audience's votes in a facilitator's tab. Votes that arrive close together share one write (group
+ * commit). While a question is open, a vote is acknowledged only once it is on disk, and its voter repeats it until then.
+ * If the disk still refuses when the question closes, the voters learn what was counted; the page says that it is unsaved.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
@@ -12,6 +13,7 @@ import {
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
 import type { OwnAudienceVotes, AudienceVote } from '#runtime/hall/content.ts';
+import type { PersistOutcome } from '#runtime/host/storage.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
 import { pollsOf } from '#features/workshop/lessons/lesson-run.ts';
 import { replacementNameOf } from './kept-names.ts';
@@ -21,13 +23,13 @@ export const ballotWriteIntervalMs = 500;
 
 export interface VoteCounterOptions {
   /** Stores the ballots on disk, and resolves when the write has finished. */
-  readonly write: (ballots: StoredBallots) => Promise<unknown>;
+  readonly write: (ballots: StoredBallots) => Promise<PersistOutcome>;
   readonly moderation: Pick<Moderation, 'names' | 'rules' | 'isRemoved'>;
   /** Called after a write, with the voters whose {@link VoteCounter.ownOf} has changed. */
   readonly confirmed: (changed: readonly MemberId[]) => void;
 }
 
-/** The votes and scores according to the ballots that are already on disk. */
+/** The votes and scores that the voters have been told. */
 interface ConfirmedVotes {
   readonly votes: ReadonlyMap<MemberId, AudienceVote>;
   /** The score of each voter; `null` unless the room keeps a score. */
@@ -97,9 +99,13 @@ export class VoteCounter {
     const isStored = this.#written?.version === ballots.version;
     this.#written = { version: ballots.version, workshop };
     this.#isWriting = true;
-    void Promise.resolve(isStored || this.#options.write(ballots.stored)).then(() => {
+    const writing = isStored ? { ok: true } : this.#options.write(ballots.stored);
+    void Promise.resolve(writing).then(({ ok }) => {
       this.#isWriting = false;
-      if (ballots === this.ballots) this.#confirm(confirmed);
+      // The next tick that is due writes again.
+      if (!ok) this.#written = null;
+      const mayConfirm = ok || workshop.run?.phase !== 'ask';
+      if (mayConfirm && ballots === this.ballots) this.#confirm(confirmed);
     });
   }
 

@@ -2,8 +2,10 @@
 import * as v from 'valibot';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
+import type { WorkDescription } from '#runtime/platform/unsaved-work.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import type { Seat } from './seat.ts';
+import { SeatWork } from './seat-work.ts';
 
 /** A value in the seat's database. It outlasts the tab, and is deleted with the seat. */
 export interface DiskValue<T> {
@@ -24,7 +26,7 @@ export interface BrowserFlag {
 }
 
 interface MemberStorageOptions {
-  readonly platform: Pick<MemberPlatform, 'tabStorage' | 'browserStorage'>;
+  readonly platform: Pick<MemberPlatform, 'tabStorage' | 'browserStorage' | 'unsavedWork'>;
   readonly seat: Pick<Seat, 'id' | 'get' | 'put'>;
   readonly code: string;
 }
@@ -57,16 +59,30 @@ export class MemberStorage {
     };
   }
 
-  inTab<T>(name: string, schema: v.GenericSchema<unknown, T>): TabValue<T> {
-    const { tabStorage } = this.#options.platform;
+  workOnDisk<T>(
+    name: string,
+    schema: v.GenericSchema<unknown, T>,
+    work: WorkDescription,
+  ): SeatWork<T> {
+    const { seat, platform } = this.#options;
+    const { unsavedWork } = platform;
+    return new SeatWork({ seat, key: this.#keyOf(name), schema, work, unsavedWork });
+  }
+
+  /** @param work describes the value if it is people's work: the page then says when the browser refuses it */
+  inTab<T>(name: string, schema: v.GenericSchema<unknown, T>, work?: WorkDescription): TabValue<T> {
+    const { tabStorage, unsavedWork } = this.#options.platform;
     const key = this.#keyOf(name);
+    const save = (value: T): void => {
+      const text = JSON.stringify(value);
+      const isStored = text === tabStorage.get(key) || tabStorage.set(key, text);
+      if (!isStored) tabStorage.drop(key);
+      if (!work) return;
+      unsavedWork.report(`tab ${key}`, isStored ? null : { ...work, retry: () => save(value) });
+    };
     return {
       load: () => parseOrNull(v.pipe(v.string(), v.parseJson(), schema), tabStorage.get(key)),
-      save(value) {
-        const text = JSON.stringify(value);
-        if (text === tabStorage.get(key)) return;
-        if (!tabStorage.set(key, text)) tabStorage.drop(key);
-      },
+      save,
     };
   }
 

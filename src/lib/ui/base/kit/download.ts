@@ -8,3 +8,9 @@ export function downloadFile(file: Blob, name: string): void {
   link.click();
   URL.revokeObjectURL(url);
 }
+
+/** Downloads `file` with a name made from the letters and digits of `title`, in any alphabet. */
+export function downloadWithTitle(file: Blob, title: string, ending: string): void {
+  const words = title.match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['synod'];
+  downloadFile(file, `${Array.from(words.join('-')).slice(0, 50).join('')}.${ending}`);
+}

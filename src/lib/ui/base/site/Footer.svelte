@@ -2,19 +2,26 @@
   import ConfirmButton from '#ui/base/kit/controls/ConfirmButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { releaseVersion } from '#runtime/version/version.ts';
+  import { isWorkKept } from '#ui/base/work/stored-work.ts';
 
   /** The footer of all pages. */
   const { onForgotten }: { readonly onForgotten: () => void } = $props();
 
-  let note = $state('Your keys, logs, agendas, code and progress are kept in this browser.');
+  let outcome = $state('');
+  const note = $derived.by(() => {
+    if (outcome !== '') return outcome;
+    return isWorkKept()
+      ? 'Your keys, logs, agendas, code and progress are kept in this browser.'
+      : 'This browser cannot keep new work: its storage is full or switched off.';
+  });
 
   async function forget() {
     try {
       const { forgetMe } = await import('./forget-me.ts');
-      note = await forgetMe();
+      outcome = await forgetMe();
       onForgotten();
     } catch {
-      note = 'This did not work. Reload the page, and try again.';
+      outcome = 'This did not work. Reload the page, and try again.';
     }
   }
 </script>

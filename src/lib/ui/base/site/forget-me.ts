@@ -3,11 +3,12 @@ import { forgetAllSeats } from '#runtime/room/seats/seats.ts';
 import { browserStorage, tabStorage } from '#runtime/platform/site-data.ts';
 import { forgetOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
+import { forgetRefusedWork } from '#ui/base/work/stored-work.ts';
 
 /** A static host may serve other pages from the same origin. Their storage items are not ours to delete. */
 const ourPrefix = 'synod';
-/** The person's work in the tab's storage: simulated runs, and the editor's drafts if the browser's storage is full. */
-const tabWorkPattern = /^synod-(runs$|code:)/;
+/** The work that belongs to a tab, and the drafts that a full browser has refused to Synod 0.7.0. */
+const tabWorkPattern = /^synod-(runs$|agenda-ready$|sheet\/|code:)/;
 
 /**
  * Deletes the user's data from this browser: seats with their keys and logs, and stored items such as name and
@@ -22,6 +23,7 @@ export async function forgetMe(): Promise<string> {
       browserStorage.drop(key);
   }
   for (const key of tabStorage.keys()) if (tabWorkPattern.test(key)) tabStorage.drop(key);
+  forgetRefusedWork();
   if (left.length === 0) await forgetOfflineCopy();
   return left.length === 0
     ? 'Your keys, logs, agendas, code and progress are deleted from this browser.'

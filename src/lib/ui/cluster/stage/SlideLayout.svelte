@@ -40,7 +40,7 @@
     --edge: clamp(var(--s4), 2.4vw, var(--s7));
     display: flex;
     flex-direction: column;
-    min-height: 100dvh;
+    min-height: var(--page-height);
     font-size: clamp(1.07rem, 0.8rem + 0.45vw, 1.5rem);
     background: var(--surface);
   }
@@ -127,7 +127,7 @@
   /* A wall is projected and never scrolled, so the picture and the caption must share the screen's height. */
   @media (--not-phone) {
     .wall {
-      height: 100dvh;
+      height: var(--page-height);
 
       main {
         min-height: 0;

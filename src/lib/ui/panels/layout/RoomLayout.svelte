@@ -136,7 +136,7 @@
   .room {
     display: flex;
     flex-direction: column;
-    height: 100dvh;
+    height: var(--page-height);
     overflow: clip;
   }
 

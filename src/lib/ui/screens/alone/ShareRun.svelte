@@ -3,10 +3,10 @@
   import { withEndDigest } from '#runtime/simulator/scripts/end-digest.ts';
   import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
-  import { downloadFile } from '#ui/base/kit/download.ts';
   import ShareFields from '#ui/base/share/ShareFields.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import GuideLink from '#ui/base/site/GuideLink.svelte';
+  import { saveScriptFile } from './kept-runs.ts';
   import { timelineFrameDigest } from './timeline-frame.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
 
@@ -28,12 +28,6 @@
    */
   const start = /^#\/(scenarios|alone)\//.test(location.hash) ? location.hash : null;
   let isFromStart = $state(location.hash.startsWith('#/scenarios/'));
-
-  function save() {
-    const script = { ...cluster.timeline.storedScript, title };
-    const file = new Blob([`${JSON.stringify(script, null, 2)}\n`], { type: 'application/json' });
-    downloadFile(file, `synod-${script.protocol}.json`);
-  }
 </script>
 
 {#if start}
@@ -69,7 +63,7 @@
     value=". It is the same in every browser."
   />
 </p>
-<button type="button" onclick={save}>Save as a script</button>
+<button type="button" onclick={() => saveScriptFile(cluster)}>Save as a script</button>
 <p class="small soft">
   To play the file, run <code translate="no">synod simulate --script FILE</code>.
 </p>

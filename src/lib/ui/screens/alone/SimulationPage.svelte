@@ -1,9 +1,9 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { goto } from '$app/navigation';
   import { navigating } from '$app/state';
-  import { tabStorage } from '#runtime/platform/site-data.ts';
   import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
-  import { keepRun, keptRunAt } from './kept-runs.ts';
+  import { keepRun, keptRunAt, saveScriptFile } from './kept-runs.ts';
   import { tabOnlyVersion } from './scenarios.ts';
   import { SimulatedCluster, type SimulationSetup } from './simulated-cluster.svelte.ts';
   import { setLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
@@ -30,7 +30,7 @@
   $effect(() => {
     const opened = (cluster = new SimulatedCluster());
     firstAddress = address = location.hash;
-    const kept = keptRunAt(tabStorage, address);
+    const kept = untrack(() => keptRunAt(address));
     // A kept run needs no setup, so it does not matter if the setup fails.
     Promise.resolve(setup).catch(() => undefined);
     void (kept ? opened.restore(kept) : opened.open(setup));
@@ -42,7 +42,7 @@
 
   function keep(run: SimulatedCluster | undefined, next = address): void {
     if (!run?.timeTravel || !run.isChanged) return;
-    if (!keepRun(tabStorage, run.snapshot(), next, address))
+    if (!keepRun(run.snapshot(), next, address, () => saveScriptFile(run)))
       run.problem = 'This run is too large to survive a reload. Save it under “Share”.';
     address = next;
   }

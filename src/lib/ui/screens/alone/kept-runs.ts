@@ -8,11 +8,12 @@ import type { Scenario } from '#protocols/shared/checking/scenario.ts';
 import { scriptSchema } from '#protocols/shared/checking/schedule.ts';
 import { replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import type { KeyValueStorage } from '#runtime/platform/platform.ts';
+import { downloadFile } from '#ui/base/kit/download.ts';
+import { readableItems, StoredWork } from '#ui/base/work/stored-work.ts';
 import { playbackRates } from '#ui/cluster/time/time-travel.svelte.ts';
 import { scenarioOf } from './scenarios.ts';
 import { protocolOfScript } from './script-text.ts';
-import type { ClusterSnapshot } from './simulated-cluster.svelte.ts';
+import type { ClusterSnapshot, SimulatedCluster } from './simulated-cluster.svelte.ts';
 
 const storageKey = 'synod-runs';
 /** The tab keeps this many runs, the newest last. A browser's history has about as many entries. */
@@ -68,40 +69,46 @@ type KeptRun = v.InferOutput<typeof runSchema>;
 
 /** Each run is validated only when it is opened, so that a damaged one leaves the others alone. */
 const entrySchema = v.object({ address: v.string(), run: v.unknown() });
-const storedSchema = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(entrySchema)), []);
+type Entry = v.InferOutput<typeof entrySchema>;
+const kind = { label: 'your run', schema: readableItems(entrySchema), blank: [], isOfTab: true };
 
 /**
  * Stores a run under `address`. The oldest runs make room for it.
  * @param formerAddress the address under which this run was stored so far
+ * @param saveFile downloads the run, if the browser refuses it
  * @returns `false` if the run alone is too large. Nothing is changed then.
  */
 export function keepRun(
-  storage: KeyValueStorage,
   snapshot: ClusterSnapshot,
   address: string,
   formerAddress = address,
+  saveFile?: () => void,
 ): boolean {
-  const others = v
-    .parse(storedSchema, storage.get(storageKey))
-    .filter((one) => one.address !== address && one.address !== formerAddress);
-  const texts = [...others, { address, run: keptRunOf(snapshot) }]
-    .slice(-runsMax)
-    .map((one) => JSON.stringify(one));
-  while (texts.reduce((sum, { length }) => sum + length + 1, 1) > keptCharactersMax) texts.shift();
-  if (texts.length > 0) storage.set(storageKey, `[${texts.join()}]`);
-  return texts.length > 0;
+  const entry = { address, run: keptRunOf(snapshot) };
+  if (JSON.stringify([entry]).length > keptCharactersMax) return false;
+  new StoredWork<Entry[]>(storageKey, { ...kind, saveFile }).change((entries) => {
+    const others = entries.filter((one) => ![address, formerAddress].includes(one.address));
+    const kept = [...others, entry].slice(-runsMax);
+    const lengths = kept.map((one) => JSON.stringify(one).length + 1);
+    while (lengths.reduce((sum, length) => sum + length, 1) > keptCharactersMax) lengths.shift();
+    return kept.slice(-lengths.length);
+  });
+  return true;
 }
 
 /** The run that is stored under `address`; `null` if there is none, or if it is damaged. */
-export function keptRunAt(
-  storage: KeyValueStorage,
-  address: string,
-): Promise<ClusterSnapshot> | null {
-  const entry = v
-    .parse(storedSchema, storage.get(storageKey))
-    .find((one) => one.address === address);
+export function keptRunAt(address: string): Promise<ClusterSnapshot> | null {
+  const { value: entries } = new StoredWork<Entry[]>(storageKey, kind);
+  const entry = entries.find((one) => one.address === address);
   const run = v.safeParse(runSchema, entry?.run);
   return run.success ? snapshotOf(run.output) : null;
+}
+
+/** Downloads the script of the branch on the stage. */
+export function saveScriptFile({ timeline, scenario }: SimulatedCluster): void {
+  const script = { ...timeline.storedScript, title: scenario.title };
+  const file = new Blob([`${JSON.stringify(script, null, 2)}\n`], { type: 'application/json' });
+  downloadFile(file, `synod-${script.protocol}.json`);
 }
 
 function keptRunOf({ epochs, branches, ...rest }: ClusterSnapshot): unknown {

@@ -1,12 +1,16 @@
 /** The scenarios whose tasks were all done in this browser. Homework reads this, from another tab. */
+import * as v from 'valibot';
 import type { Scenario } from '#protocols/shared/checking/scenario.ts';
-import { browserStorage } from '#runtime/platform/site-data.ts';
+import { StoredWork } from '#ui/base/work/stored-work.ts';
 
-const keyOf = (protocol: string, name: string): string => `synod-solved/${protocol}/${name}`;
+const kind = { label: 'your progress', schema: v.nullable(v.literal('yes')), blank: null };
+
+const workOf = (protocol: string, name: string): StoredWork<'yes' | null> =>
+  new StoredWork(`synod-solved/${protocol}/${name}`, kind);
 
 export function markScenarioSolved({ script, name }: Scenario): void {
-  browserStorage.set(keyOf(script.protocol, name), 'yes');
+  workOf(script.protocol, name).change(() => 'yes');
 }
 
 export const isScenarioSolved = (protocol: string, name: string): boolean =>
-  browserStorage.get(keyOf(protocol, name)) !== null;
+  workOf(protocol, name).value !== null;

@@ -89,7 +89,7 @@
   .lobby {
     --pad: 20px;
 
-    height: 100dvh;
+    height: var(--page-height);
   }
 
   /* The lobby scrolls only if the window is too short for the cards at their minimum height. */

@@ -6,7 +6,7 @@ import { codeSkeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
 import {
   draftStorageKey,
   sourceDigest,
-  writeDraftRecord,
+  draftWork,
 } from '#features/own-code/ui/editor/draft-storage.ts';
 import { describeClaimedStages, hasPassedAll } from '#features/own-code/ui/own-file/file-text.ts';
 import { raftDraftName, studentDraft } from '#features/own-code/ui/own-file/student-draft.ts';
@@ -88,7 +88,7 @@ test('a room reads which stages of the draft are given, and which were checked',
   const passed = Object.fromEntries(
     [1, 2, 3].map((n) => [stagePassId(n, 2), sourceDigest(source)]),
   );
-  writeDraftRecord(raftDraftName, { source, isForeign: false, earlier: [], passed });
+  draftWork(raftDraftName).replace({ source, isForeign: false, earlier: [], passed });
   expect(studentDraft()).toMatchObject({ passed: [1, 2, 3], given: 2 });
 });
 

@@ -1,4 +1,4 @@
-/** Node has no `localStorage`, so every write is refused here, and lasts as long as the page. Real storage: `e2e/code`. */
+/** Node has no `localStorage`, so every write is refused here, and lasts as long as the page. Two tabs: `app/stored-work.test.ts`. */
 import { beforeEach, expect, test } from 'vitest';
 import { browserStorage, tabStorage } from '#runtime/platform/site-data.ts';
 import { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
@@ -19,10 +19,10 @@ beforeEach(() => {
   for (const storage of [browserStorage, tabStorage]) storage.drop(draftStorageKey('test'));
 });
 
-test('an edit is there for the next page, and a refused one is not called saved', () => {
+test('an edit is there for the next page', () => {
   expect(readStoredDraft('test')).toBeNull();
-  expect(draftWith('mine').isSaved).toBe(false);
-  expect(open()).toMatchObject({ source: 'mine', isSaved: false, earlier: [] });
+  draftWith('mine');
+  expect(open()).toMatchObject({ source: 'mine', earlier: [] });
 });
 
 test('a replaced text is kept, and bringing it back keeps the other one', () => {
@@ -53,13 +53,6 @@ test('a link stores nothing until it is edited, and then stays foreign until a p
   expect(earlierOf(draft)).toEqual(['mine']);
   draft.allowRun();
   expect(open().isForeign).toBe(false);
-});
-
-test('a tab that has missed the edit of another one keeps that text', () => {
-  const sleeper = draftWith('old');
-  open().edit('newer');
-  sleeper.edit('old!');
-  expect([open().source, earlierOf(open())]).toEqual(['old!', ['newer']]);
 });
 
 test('a passed stage belongs to the text that passed', () => {

@@ -7,6 +7,7 @@ import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { hasSecretCards, lessonRecordOf } from '#features/workshop/lessons/lesson-run.ts';
 import { browserStorage } from '#runtime/platform/site-data.ts';
+import { forgetRefusedWork } from '#ui/base/work/stored-work.ts';
 import { shortPathLessons } from '#features/workshop/ui/learn/course.ts';
 import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
 import {
@@ -14,6 +15,7 @@ import {
   completeLesson,
   bookmarkStep,
   lessonCompletionOf,
+  noteLessonOpened,
   stepToContinue,
 } from '#features/workshop/ui/learn/completion.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
@@ -23,7 +25,10 @@ import { present } from '../../../../setup/present.ts';
 import { bySuiteSize } from '../../../../setup/suite-size.ts';
 
 const storageKey = 'synod-progress';
-afterEach(() => browserStorage.drop(storageKey));
+afterEach(() => {
+  browserStorage.drop(storageKey);
+  forgetRefusedWork();
+});
 
 test('the short path is the short workshop, as one person plays it', () => {
   const { items } = agendaForOnePerson(shortWorkshop);
@@ -63,6 +68,19 @@ test('a lesson is new, begun, and then done for good', () => {
   completeLesson(twoAreLeftLesson);
   bookmarkStep(twoAreLeftLesson, 0);
   expect(completion()).toBe('done');
+});
+
+test('a begun lesson keeps its place when any lesson is opened, played or finished', () => {
+  const place = () => stepToContinue(twoAreLeftLesson, readCourseProgress());
+  // As Synod 0.7.0 stored it.
+  const bookmark = { id: twoAreLeftLesson.id, title: twoAreLeftLesson.title, step: 1 };
+  browserStorage.set(storageKey, JSON.stringify({ done: [], bookmark }));
+  noteLessonOpened(whoTakesOverLesson, 0);
+  noteLessonOpened(twoAreLeftLesson, 0);
+  completeLesson(shortPathLessons[0]);
+  expect([lessonToContinue(readCourseProgress()), place()]).toEqual([twoAreLeftLesson, 1]);
+  bookmarkStep(whoTakesOverLesson, 1);
+  expect([lessonToContinue(readCourseProgress()), place()]).toEqual([whoTakesOverLesson, 1]);
 });
 
 describe('damaged storage', () => {

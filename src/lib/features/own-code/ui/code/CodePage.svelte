@@ -264,7 +264,7 @@
     .page {
       display: grid;
       grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-      height: 100dvh;
+      height: var(--page-height);
     }
 
     main {

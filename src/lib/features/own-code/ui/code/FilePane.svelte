@@ -53,7 +53,7 @@
     </ul>
     <FileMenu {draft} {fileName} {types} {onFile} onLink={() => (showsLink = true)} />
   </div>
-  <DraftNotices {draft} {fileName} />
+  <DraftNotices {draft} />
   <div class="body">
     <!-- The editor stays mounted under the guide, so that it keeps its position and its undo history. -->
     <div class={{ covered: isGuide }}>

@@ -1,8 +1,10 @@
 /** The draft of one source file. Every change is saved, and a replaced text is kept in the draft's history. */
+import type { StoredWork } from '#ui/base/work/stored-work.ts';
 import {
-  readDraftRecord,
+  draftWork,
+  historyWithText,
   sourceDigest,
-  writeDraftRecord,
+  withoutText,
   type DraftRecord,
   type DraftHistoryEntry,
 } from './draft-storage.ts';
@@ -16,26 +18,20 @@ export type PassStatus = 'passed' | 'passedEarlier' | 'open';
 const removedMax = 400;
 
 export class CodeDraft {
-  readonly #name: string;
+  readonly #work: StoredWork<DraftRecord | null>;
   readonly #blank: DraftRecord;
-  /** The stored record, as this tab last read or wrote it. */
-  #record: DraftRecord;
+  readonly #record: DraftRecord = $derived.by(() => this.#work.value ?? this.#blank);
   /** The source text from a shared link. It is shown instead of the stored draft until it is edited or saved. */
   #previewText = $state.raw<DraftText | null>(null);
   #previewPassed = $state.raw<DraftRecord['passed']>({});
   /** The text of the last opened link. It outlasts the preview, because a check of that text may finish later. */
   #previewedSource: string | null = null;
-  #isSaved = $state(true);
   readonly #digest = $derived(sourceDigest(this.source));
 
   /** @param firstText the initial text, which is used if the browser has no stored draft */
   constructor(name: string, firstText: string) {
-    this.#name = name;
+    this.#work = draftWork(name);
     this.#blank = { source: firstText, isForeign: false, earlier: [], passed: {} };
-    const stored = readDraftRecord(name);
-    this.#record = $state.raw(stored ?? this.#blank);
-    // Write the record again, because the browser's storage may have refused the last write.
-    if (stored) this.#isSaved = writeDraftRecord(name, stored);
   }
 
   get source(): string {
@@ -49,11 +45,6 @@ export class CodeDraft {
 
   get isPreviewing(): boolean {
     return this.#previewText !== null;
-  }
-
-  /** False while the browser refuses to store the text. */
-  get isSaved(): boolean {
-    return this.#isSaved;
   }
 
   /** The texts that were replaced, the newest first. */
@@ -99,7 +90,7 @@ export class CodeDraft {
   }
 
   discard({ source }: DraftHistoryEntry): void {
-    this.#store((record) => ({ ...record, earlier: without(record.earlier, source) }));
+    this.#store((record) => ({ ...record, earlier: withoutText(record.earlier, source) }));
   }
 
   /** Records that `source` has passed the stage or challenge `id`. For a previewed link, the pass stays only in memory. */
@@ -115,40 +106,26 @@ export class CodeDraft {
     return this.#record.passed[id] && !this.#previewText ? 'passedEarlier' : 'open';
   }
 
-  /** Reloads the draft from storage, because another tab may have changed or deleted it. */
-  syncFromStorage(): void {
-    this.#record = readDraftRecord(this.#name) ?? this.#blank;
-  }
-
   #replaceBy({ source, isForeign }: DraftText): void {
     const digest = sourceDigest(source);
     const earned = Object.entries(this.#previewPassed).filter(([, passed]) => passed === digest);
     this.#store((record) => ({
+      ...record,
       source,
       isForeign,
-      earlier: without(this.#archive(record, record.earlier), source),
+      earlier: withoutText(
+        record.source === this.#blank.source ? record.earlier : historyWithText(record),
+        source,
+      ),
       passed: { ...record.passed, ...Object.fromEntries(earned) },
     }));
     this.#previewText = null;
   }
 
   #store(change: (record: DraftRecord) => DraftRecord): void {
-    const latest = readDraftRecord(this.#name) ?? this.#blank;
-    // Another tab may have stored a different text meanwhile. Keep that text in the history.
-    const isOurs = latest.source === this.#record.source;
-    const earlier = isOurs ? latest.earlier : this.#archive(latest, latest.earlier);
-    this.#record = change({ ...this.#record, earlier, passed: latest.passed });
-    this.#isSaved = writeDraftRecord(this.#name, this.#record);
-  }
-
-  #archive({ source, isForeign }: DraftText, earlier: DraftHistoryEntry[]): DraftHistoryEntry[] {
-    if (source.trim() === '' || source === this.#blank.source) return earlier;
-    return [{ source, isForeign, until: Date.now() }, ...without(earlier, source)];
+    this.#work.replace(change(this.#record));
   }
 }
-
-const without = (texts: readonly DraftHistoryEntry[], source: string): DraftHistoryEntry[] =>
-  texts.filter((text) => text.source !== source);
 
 /** The number of characters that an edit removed: the length of `before` without the common prefix and suffix. */
 function removedBetween(before: string, after: string): number {

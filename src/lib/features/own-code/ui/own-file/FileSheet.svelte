@@ -68,7 +68,7 @@
 <Sheet title="My file" {onClose} full>
   <div class="sheet">
     {#if other === null}
-      <DraftNotices {draft} fileName="raft.ts" />
+      <DraftNotices {draft} />
     {:else}
       <div class="row wrap spread small">
         <p>

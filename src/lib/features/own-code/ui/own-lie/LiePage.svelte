@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { readDraftRecord } from '#features/own-code/ui/editor/draft-storage.ts';
+  import { draftWork } from '#features/own-code/ui/editor/draft-storage.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Header from '#ui/base/site/Header.svelte';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
@@ -21,9 +21,9 @@
   const params = $derived(linked ?? (parseLieAddress('') as LiePageParams));
   const { challenge } = $derived(params);
 
-  const readSolved = (): string[] =>
-    lieChallenges.map(({ id }) => id).filter((id) => readDraftRecord(lieDraftName(id))?.passed[id]);
-  let solved = $state.raw(readSolved());
+  const solved = $derived(
+    lieChallenges.map(({ id }) => id).filter((id) => draftWork(lieDraftName(id)).value?.passed[id]),
+  );
   const title = $derived.by(() => {
     if (!linked) return 'This lie cannot be opened';
     return challenge ? `Write your own lie: ${challenge.title}` : 'Write your own lie';
@@ -67,7 +67,7 @@
         </p>
       {/if}
     </div>
-    {#key params}<SimulatedLieEditor {params} onSolved={() => (solved = readSolved())} />{/key}
+    {#key params}<SimulatedLieEditor {params} />{/key}
   </main>
 </div>
 
@@ -75,7 +75,7 @@
   .page {
     display: grid;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-    height: 100dvh;
+    height: var(--page-height);
   }
 
   main {

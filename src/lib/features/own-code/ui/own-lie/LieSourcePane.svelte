@@ -52,7 +52,7 @@
     </button>
     <LieFileMenu {draft} {declarations} about={{ subject, liars: [...cluster.liars] }} />
   </header>
-  <DraftNotices {draft} fileName="lie.ts" />
+  <DraftNotices {draft} />
   <div class="text">
     <CodeEditor
       source={draft.source}

@@ -12,11 +12,7 @@
   import type { LieOutcome } from './trial-types.ts';
 
   /** The lie editor for one challenge, or for free experiments with one protocol. Each of these has its own draft. */
-  interface Props {
-    readonly params: LiePageParams;
-    readonly onSolved: () => void;
-  }
-  const { params, onSolved }: Props = $props();
+  const { params }: { readonly params: LiePageParams } = $props();
   const { subject, challenge, source, cluster: first } = untrack(() => params);
   const draft = new CodeDraft(lieDraftName(subject), honestLie);
   if (source !== null) draft.preview(source);
@@ -37,7 +33,6 @@
   function onTrialEnd({ trial, trace }: LieTrialResult) {
     if (!challenge || !trace || !isChallengeSolved(challenge, trace.outcome)) return;
     draft.pass(subject, trial.source);
-    onSolved();
   }
 </script>
 

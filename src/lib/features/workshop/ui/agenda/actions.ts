@@ -1,6 +1,5 @@
 /** The actions that several pages of agendas share. */
 import { goto } from '$app/navigation';
-import { downloadFile } from '#ui/base/kit/download.ts';
 import {
   addAgenda,
   setPendingAgenda,
@@ -14,9 +13,3 @@ export function startRoomWithAgenda({ agenda, isForeign }: OpenedAgenda): void {
 }
 
 export const editAgendaCopy = (opened: OpenedAgenda): void => void goto(addAgenda(opened));
-
-/** Downloads `file` with a name made from the letters and digits of `title`, in any alphabet. */
-export function downloadWithTitle(file: Blob, title: string, ending: string): void {
-  const words = title.match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['synod'];
-  downloadFile(file, `${Array.from(words.join('-')).slice(0, 50).join('')}.${ending}`);
-}

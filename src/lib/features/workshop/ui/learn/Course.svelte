@@ -3,6 +3,7 @@
   import { lessons } from '#features/workshop/lessons/content/index.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import { isWorkKept } from '#ui/base/work/stored-work.ts';
   import ChapterRow from './ChapterRow.svelte';
   import { courseParts, practiceLinks } from './contents.ts';
   import { readCourseProgress } from './progress.ts';
@@ -10,18 +11,16 @@
   import { lessonAddress, lessonToContinue } from './completion.ts';
 
   /** All lessons, with the progress of this browser. */
-  let progress = $state.raw(readCourseProgress());
+  const progress = $derived(readCourseProgress());
   const next = $derived(lessonToContinue(progress));
   const done = $derived(lessons.filter(({ id }) => progress.done.includes(id)).length);
 </script>
-
-<svelte:window onstorage={() => (progress = readCourseProgress())} />
 
 <div class="standing row wrap spread">
   <p class="row wrap">
     <progress value={done} max={lessons.length} aria-hidden="true"></progress>
     <strong><Text value="{done} of {lessons.length} lessons done" /></strong>
-    <span class="where small soft">Kept in this browser</span>
+    {#if isWorkKept()}<span class="where small soft">Kept in this browser</span>{/if}
   </p>
   {#if next && !isOnShortPath(next)}
     <a class="button primary" href={lessonAddress(next)}>

@@ -1,53 +1,60 @@
 /**
  * Stores which lessons the person at this browser has finished, and where they stopped. The home page reads it, so this
- * file imports no lesson. Every call reads local storage again: another tab may have changed it.
+ * file imports no lesson.
  */
 import * as v from 'valibot';
-import { browserStorage } from '#runtime/platform/site-data.ts';
+import { readableItems, StoredWork, type WorkKind } from '#ui/base/work/stored-work.ts';
 
 const storageKey = 'synod-progress';
 
 const idSchema = v.pipe(v.string(), v.regex(/^[a-z\d-]{1,64}$/));
 
+const stepSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
 const bookmarkSchema = v.object({
   id: idSchema,
   title: v.pipe(v.string(), v.nonEmpty(), v.maxLength(80)),
   /** The step that the person has reached, from 0; `null` if the lesson is next but has not been opened. */
-  step: v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
+  step: v.nullable(stepSchema),
 });
-export type CourseBookmark = v.InferOutput<typeof bookmarkSchema>;
 
 /** The schema of the stored progress. An invalid field falls back to its default, and the other fields are kept. */
-const progressSchema = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.object({
-    /** The ids of the finished lessons. */
-    done: v.pipe(
-      v.fallback(v.array(v.unknown()), []),
-      v.transform((ids) => ids.filter((id) => v.is(idSchema, id))),
-    ),
-    /** Where to continue; `null` before the first lesson, and when all are done. */
-    bookmark: v.fallback(v.nullable(bookmarkSchema), null),
-  }),
-);
+const progressSchema = v.looseObject({
+  /** The ids of the finished lessons. */
+  done: readableItems(idSchema),
+  /** Where to continue; `null` before the first lesson, and when all are done. */
+  bookmark: v.fallback(v.nullable(bookmarkSchema), null),
+  /** The step that the person has reached in each begun lesson. Synod 0.7.0 stored only that of the bookmark. */
+  places: v.fallback(v.optional(v.record(idSchema, stepSchema)), undefined),
+});
 export type CourseProgress = v.InferOutput<typeof progressSchema>;
 
-/** Reads the stored progress, and never throws. If the browser refuses storage, progress lasts until the page closes. */
-export function readCourseProgress(): CourseProgress {
-  const stored = v.safeParse(progressSchema, browserStorage.get(storageKey));
-  return stored.success ? stored.output : { done: [], bookmark: null };
+const kind: WorkKind<CourseProgress> = {
+  label: 'your progress',
+  schema: progressSchema,
+  blank: { done: [], bookmark: null },
+  merge: (newer, older, base) => {
+    const basePlaces = placesOf(base);
+    const moved = Object.entries(placesOf(newer)).filter(([id, step]) => basePlaces[id] !== step);
+    const places = { ...placesOf(older), ...Object.fromEntries(moved) };
+    return { ...newer, done: [...new Set([...older.done, ...newer.done])], places };
+  },
+};
+
+/** Reactive. */
+export const readCourseProgress = (): CourseProgress => new StoredWork(storageKey, kind).value;
+
+export function changeCourseProgress(update: (now: CourseProgress) => CourseProgress): void {
+  new StoredWork(storageKey, kind).change(update);
 }
 
-function write(progress: CourseProgress): void {
-  browserStorage.set(storageKey, JSON.stringify(progress));
+/** The step that the person has reached in each begun lesson, by its id. */
+export function placesOf({ bookmark, places }: CourseProgress): Record<string, number> {
+  if (!bookmark || bookmark.step === null) return { ...places };
+  return { ...places, [bookmark.id]: bookmark.step };
 }
 
-export function setCourseBookmark(bookmark: CourseBookmark | null): void {
-  write({ ...readCourseProgress(), bookmark });
-}
-
-export function markLessonDone(id: string): void {
-  const progress = readCourseProgress();
-  write({ ...progress, done: [...new Set([...progress.done, id])] });
-}
+export const withLessonDone = (progress: CourseProgress, id: string): CourseProgress => ({
+  ...progress,
+  done: [...new Set([...progress.done, id])],
+});

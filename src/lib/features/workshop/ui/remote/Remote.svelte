@@ -196,7 +196,7 @@
     display: grid;
     grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
     width: min(100%, 34rem);
-    height: 100dvh;
+    height: var(--page-height);
     margin-inline: auto;
     /* A double tap must not zoom. */
     touch-action: manipulation;

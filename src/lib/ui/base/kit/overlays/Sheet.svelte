@@ -2,6 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
   import Text from '#ui/base/translation/Text.svelte';
+  import UnsavedWorkNote from '#ui/base/work/UnsavedWorkNote.svelte';
   import Icon from '../graphics/Icon.svelte';
 
   /** A dialog over the page. On a phone it slides up from below. Esc, the cross or a tap outside closes it. */
@@ -36,11 +37,14 @@
   }}
 >
   <div class="body">
-    <div class="head row loose spread">
-      <h2><Text value={title} /></h2>
-      <button class="icon quiet" type="button" aria-label="Close" onclick={onClose}>
-        <Icon name="close" />
-      </button>
+    <div class="head">
+      <div class="row loose spread">
+        <h2><Text value={title} /></h2>
+        <button class="icon quiet" type="button" aria-label="Close" onclick={onClose}>
+          <Icon name="close" />
+        </button>
+      </div>
+      <UnsavedWorkNote />
     </div>
     {@render children()}
   </div>

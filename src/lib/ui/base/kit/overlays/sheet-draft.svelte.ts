@@ -1,18 +1,17 @@
 /** Keeps what a person has entered in a sheet, because a tap beside a sheet closes it. A draft also outlasts a reload. */
 import * as v from 'valibot';
-import { tabStorage } from '#runtime/platform/site-data.ts';
 import { buildVersion } from '#runtime/version/version.ts';
+import { StoredWork } from '#ui/base/work/stored-work.ts';
 
-const storedSchema = v.pipe(
-  v.string(),
-  v.parseJson(),
+/** `fields` are those that the person has changed. Only a draft of this build is used, so they need no schema. */
+const schema = v.nullable(
   v.object({ basis: v.string(), fields: v.record(v.string(), v.unknown()) }),
 );
+const kind = { label: 'your entries', schema, blank: null, isOfTab: true };
 
 export class SheetDraft<Fields extends object> {
-  /** The fields that the person has changed. The others follow `defaults`. */
-  #changed = $state.raw<{ readonly basis: string; readonly fields: Partial<Fields> } | null>(null);
-  readonly #key: string;
+  readonly #work: StoredWork<v.InferOutput<typeof schema>>;
+  readonly #changed = $derived.by(() => this.#work.value);
   readonly #defaults: () => Fields;
   readonly #subject: () => unknown;
 
@@ -21,12 +20,9 @@ export class SheetDraft<Fields extends object> {
    * @param subject what the draft is about, such as a room and its epoch; the draft of another subject is ignored
    */
   constructor(name: string, defaults: () => Fields, subject: () => unknown = () => null) {
-    this.#key = `synod-sheet/${name}`;
+    this.#work = new StoredWork(`synod-sheet/${name}`, kind);
     this.#defaults = defaults;
     this.#subject = subject;
-    const stored = v.safeParse(storedSchema, tabStorage.get(this.#key));
-    // Only a draft of this build is used, so its fields need no schema.
-    if (stored.success) this.#changed = stored.output as { basis: string; fields: Partial<Fields> };
   }
 
   get fields(): Fields {
@@ -34,14 +30,12 @@ export class SheetDraft<Fields extends object> {
   }
 
   change(fields: Partial<Fields>): void {
-    this.#changed = { basis: this.#basis, fields: { ...this.#changedFields, ...fields } };
-    tabStorage.set(this.#key, JSON.stringify(this.#changed));
+    this.#work.replace({ basis: this.#basis, fields: { ...this.#changedFields, ...fields } });
   }
 
   /** Returns to the defaults, after the draft has been used. */
   clear(): void {
-    this.#changed = null;
-    tabStorage.drop(this.#key);
+    this.#work.change(() => null);
   }
 
   get #basis(): string {
@@ -49,6 +43,7 @@ export class SheetDraft<Fields extends object> {
   }
 
   get #changedFields(): Partial<Fields> {
-    return this.#changed?.basis === this.#basis ? this.#changed.fields : {};
+    const changed = this.#changed;
+    return changed?.basis === this.#basis ? (changed.fields as Partial<Fields>) : {};
   }
 }

@@ -5,10 +5,13 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import { agendaProblem } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
-  import { agendaFile, agendaLink } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
-  import type { OpenedAgenda } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
+  import { agendaLink } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
+  import {
+    saveAgendaFile,
+    type OpenedAgenda,
+  } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { downloadWithTitle, startRoomWithAgenda } from '../actions.ts';
+  import { startRoomWithAgenda } from '../actions.ts';
 
   /** The actions beside the editor: start a room, share, print and save. An unfinished agenda can only be saved. */
   const { opened, onHandout }: { opened: OpenedAgenda; onHandout: () => void } = $props();
@@ -41,10 +44,7 @@
     <Icon name="link" />Links and homework
   </button>
   <button type="button" {disabled} onclick={onHandout}><Icon name="book" />Handout</button>
-  <button
-    type="button"
-    onclick={() => downloadWithTitle(agendaFile(agenda), agenda.title, 'agenda.json')}
-  >
+  <button type="button" onclick={() => saveAgendaFile(agenda)}>
     <Icon name="disk" />Save as a file
   </button>
   <p class="small soft">The file has your private notes and the right answers.</p>

@@ -64,9 +64,7 @@
       {#if draft.isSaved}
         <p class="small soft">Saved in this browser at every change</p>
       {:else}
-        <p class="small tone-fail" role="alert">
-          This browser refuses to store the agenda. Save it as a file.
-        </p>
+        <p class="small tone-fail">Not saved</p>
       {/if}
     </div>
     <ol class="stack" aria-label="Items" bind:this={list}>

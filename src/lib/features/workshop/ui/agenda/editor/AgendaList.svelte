@@ -11,6 +11,7 @@
   import {
     deleteAgenda,
     agendaEditorAddress,
+    agendaWork,
     storedAgendaProblems,
     storedAgendas,
   } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
@@ -18,21 +19,9 @@
   import { editAgendaCopy } from '../actions.ts';
 
   /** Lists the agendas stored in this browser, with controls to create or import one. */
-  let stored = $state.raw(storedAgendas());
-  let problems = $state.raw(storedAgendaProblems());
-
-  function refresh() {
-    stored = storedAgendas();
-    problems = storedAgendaProblems();
-  }
-
-  function drop(id: string) {
-    deleteAgenda(id);
-    refresh();
-  }
+  const stored = $derived(storedAgendas());
+  const problems = $derived(storedAgendaProblems());
 </script>
-
-<svelte:window onstorage={refresh} />
 
 <div class="parts">
   <section class="surface stack">
@@ -86,6 +75,7 @@
                   : ''}"
               />
             </span>
+            {#if !agendaWork(id).isSaved}<span class="small tone-fail">Not saved</span>{/if}
           </div>
           <button
             type="button"
@@ -98,7 +88,7 @@
             label="Delete"
             confirm="Really delete"
             describedBy="agenda-{id}"
-            onConfirm={() => drop(id)}
+            onConfirm={() => deleteAgenda(id)}
           />
         </li>
       {/each}

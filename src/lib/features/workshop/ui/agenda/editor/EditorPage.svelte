@@ -1,10 +1,6 @@
 <script lang="ts">
   import { goto } from '$app/navigation';
-  import { isSame } from '#protocols/shared/kit/same.ts';
-  import {
-    loadAgenda,
-    storedAgendaProblem,
-  } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
+  import { storedAgendaProblem } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
   import Page from '#ui/base/site/Page.svelte';
   import { AgendaDraft } from './draft.svelte.ts';
   import AgendaEditor from './AgendaEditor.svelte';
@@ -12,24 +8,12 @@
 
   /** The page of one of this browser's agendas. */
   const { id }: { id: string } = $props();
-  const draft = $derived.by(() => {
-    const stored = loadAgenda(id);
-    return stored && new AgendaDraft(stored);
-  });
+  const draft = $derived(new AgendaDraft(id));
   const problem = $derived(storedAgendaProblem(id));
   let isHandout = $state(false);
-
-  /** Adopts another tab's edits, so that the next change here does not overwrite them. */
-  function onstorage() {
-    const stored = loadAgenda(id);
-    if (stored && draft?.isSaved && !isSame(stored.agenda, draft.agenda))
-      draft.follow(stored.agenda);
-  }
 </script>
 
-<svelte:window {onstorage} />
-
-{#if !draft}
+{#if !draft.exists}
   <Page
     title={problem ? 'This agenda cannot be opened' : 'This browser has no such agenda'}
     section="learn"

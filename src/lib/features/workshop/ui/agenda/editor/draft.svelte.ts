@@ -1,4 +1,5 @@
 /** The agenda in the editor. Every change is saved at once. */
+import { isSame } from '#protocols/shared/kit/same.ts';
 import {
   agendaLimits,
   agendaVersion,
@@ -7,9 +8,10 @@ import {
 } from '#features/workshop/lessons/agenda/agenda.ts';
 import { itemTitleOf, agendaMinutes } from '#features/workshop/ui/lessons/agendas/agenda-items.ts';
 import {
-  saveAgenda,
-  type StoredAgenda,
+  agendaWork,
+  type AgendaRecord,
 } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
+import type { StoredWork } from '#ui/base/work/stored-work.ts';
 
 /** One item in the editor's list. Its `key` stays the same when the item is moved or edited. */
 export interface AgendaDraftRow {
@@ -17,41 +19,43 @@ export interface AgendaDraftRow {
   readonly item: AgendaItem;
 }
 
+const emptyAgenda: Agenda = { version: agendaVersion, title: '', items: [] };
+
 export class AgendaDraft {
-  title = $state('');
-  rows = $state.raw<readonly AgendaDraftRow[]>([]);
   /** The undo stack of removed items, the newest last. */
   removed = $state.raw<readonly { readonly row: AgendaDraftRow; readonly index: number }[]>([]);
   /** What the last change of the list did, as a sentence. */
   statusText = $state('');
-  /** Whether the last change was written to the browser's storage. */
-  isSaved = $state(true);
-  readonly isForeign: boolean;
-  readonly #id: string;
+  readonly #work: StoredWork<AgendaRecord | null>;
+  readonly #record = $derived.by(() => this.#work.value);
+  /** The rows as they were last shown or saved. */
+  #lastRows: readonly AgendaDraftRow[] = [];
   #keys = 0;
 
-  readonly agenda: Agenda = $derived({
-    version: agendaVersion,
-    title: this.title,
-    items: this.rows.map(({ item }) => item),
-  });
+  readonly agenda: Agenda = $derived(this.#record?.agenda ?? emptyAgenda);
+  readonly title = $derived(this.agenda.title);
+  readonly rows = $derived.by(() => this.#rowsOf(this.agenda.items));
   readonly isFull = $derived(this.rows.length >= agendaLimits.itemsMax);
 
-  constructor({ id, agenda, isForeign }: StoredAgenda) {
-    this.#id = id;
-    this.isForeign = isForeign;
-    this.follow(agenda);
+  constructor(id: string) {
+    this.#work = agendaWork(id);
   }
 
-  /** Replaces the draft's content with an agenda that is already stored, so nothing is saved. */
-  follow({ title, items }: Agenda): void {
-    this.title = title;
-    this.rows = items.map((item) => ({ key: this.#keys++, item }));
+  /** `false` if the browser has no readable agenda with this id, also after another tab has deleted it. */
+  get exists(): boolean {
+    return this.#record !== null;
+  }
+
+  get isForeign(): boolean {
+    return this.#record?.isForeign ?? false;
+  }
+
+  get isSaved(): boolean {
+    return this.#work.isSaved;
   }
 
   rename(title: string): void {
-    this.title = title;
-    this.#save(this.rows);
+    this.#save(this.rows, title);
   }
 
   /** Appends `item`, unless the agenda is full. */
@@ -92,8 +96,21 @@ export class AgendaDraft {
     return last.row.key;
   }
 
-  #save(rows: readonly AgendaDraftRow[]): void {
-    this.rows = rows;
-    this.isSaved = saveAgenda(this.#id, this);
+  /** Gives `items` their keys. After another tab's change, an item keeps its key if it is the same or in the same place. */
+  #rowsOf(items: readonly AgendaItem[]): readonly AgendaDraftRow[] {
+    const last = this.#lastRows;
+    this.#lastRows = items.map((item, index) => {
+      const row = last[index];
+      if (row && isSame(row.item, item)) return row;
+      return { key: row && last.length === items.length ? row.key : this.#keys++, item };
+    });
+    return this.#lastRows;
+  }
+
+  #save(rows: readonly AgendaDraftRow[], title = this.title): void {
+    const agenda = { ...this.agenda, title, items: rows.map(({ item }) => item) };
+    const { isForeign } = this;
+    this.#lastRows = rows;
+    this.#work.replace({ ...this.#record, agenda, isForeign, changedAt: Date.now() });
   }
 }

@@ -12,6 +12,8 @@
   /** The page of an agenda's link. `code`: all that follows `#/agenda/`. */
   const { code }: { code: string } = $props();
   let isHandout = $state(false);
+  /** Counts how often another tab has moved within the open lesson, which then opens again at that step. */
+  let timesOvertaken = $state(0);
 
   /** Parses the link, or returns an error message. */
   function read(): Homework | string {
@@ -23,8 +25,6 @@
   }
   const homework = $derived(read());
 </script>
-
-<svelte:window onstorage={() => typeof homework !== 'string' && homework.noteSolvedScenarios()} />
 
 {#if typeof homework === 'string'}
   <Page title="This agenda cannot be opened" section="learn">
@@ -40,12 +40,15 @@
   <HomeworkOverview {homework} onHandout={() => (isHandout = true)} />
 {:else}
   {const item = $derived(homework.agenda.items[homework.progress.index])}
+  {const place = $derived(`${code} ${homework.progress.restarts} ${homework.progress.index}`)}
   <DocumentTitle title="Homework" />
   {#if item}
     {#await import('./HomeworkItem.svelte')}
       <p class="entering" role="status">Loading…</p>
     {:then { default: HomeworkItem }}
-      {#key item}<HomeworkItem {homework} {item} />{/key}
+      {#key `${place} ${timesOvertaken}`}
+        <HomeworkItem {homework} {item} onOvertaken={() => timesOvertaken++} />
+      {/key}
     {:catch}
       <LoadErrorPage />
     {/await}

@@ -19,8 +19,8 @@
   import HomeworkText from './HomeworkText.svelte';
 
   /** Opens one homework item where the person stopped. It reads its props once, so mount it anew for each item. */
-  const props: { homework: Homework; item: AgendaItem } = $props();
-  const { homework, item } = untrack(() => ({ ...props }));
+  const props: { homework: Homework; item: AgendaItem; onOvertaken: () => void } = $props();
+  const { homework, item, onOvertaken } = untrack(() => ({ ...props }));
   const { index, step } = homework.progress;
   const next = index + 1 < homework.agenda.items.length ? 'Next item' : 'Finish';
 
@@ -56,10 +56,10 @@
       onNext={() => homework.go(1)}
     >
       <p class="problem" role="alert"><Text value={opened} /></p>
-      {#snippet caption()}<p>Your answers are kept. You can go on with the next item.</p>{/snippet}
+      {#snippet caption()}<p>You can go on with the next item.</p>{/snippet}
     </HomeworkSlide>
   {:else if opened instanceof SimulatedLesson}
-    <HomeworkLesson {homework} simulation={opened} {next} />
+    <HomeworkLesson {homework} simulation={opened} savedStep={step} {next} {onOvertaken} />
   {:else if opened && item.type === 'scenario'}
     <HomeworkScenario
       {homework}

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
-  import { markLessonDone } from '#features/workshop/ui/learn/progress.ts';
+  import { untrack } from 'svelte';
+  import { changeCourseProgress, withLessonDone } from '#features/workshop/ui/learn/progress.ts';
   import { AloneLessonPlayer } from '#features/workshop/ui/lessons/alone/alone-lesson-player.svelte.ts';
   import AloneSlide from '#features/workshop/ui/lessons/alone/AloneSlide.svelte';
   import ShareLesson from '#features/workshop/ui/lessons/alone/ShareLesson.svelte';
@@ -9,11 +9,16 @@
   import type { Homework } from './homework.svelte.ts';
 
   /** A lesson as homework: it saves the step and the answers. */
-  const {
-    homework,
-    simulation,
-    next,
-  }: { homework: Homework; simulation: SimulatedLesson; next: string } = $props();
+  interface Props {
+    readonly homework: Homework;
+    readonly simulation: SimulatedLesson;
+    /** The step that was stored when the lesson opened. */
+    readonly savedStep: number;
+    readonly next: string;
+    /** Called when another tab has moved to another step. */
+    readonly onOvertaken: () => void;
+  }
+  const { homework, simulation, savedStep, next, onOvertaken }: Props = $props();
   const alone = new AloneLessonPlayer(untrack(() => simulation));
 
   const place = untrack(() => ({
@@ -28,35 +33,53 @@
     answer(answer) {
       const chosen = question?.answers.find((one) => one.answer === answer)?.text ?? '';
       const asked = `${question?.given} ${question?.text}`;
-      homework.saveAnswer({ step, question: asked, answer, chosen, outcome: null });
+      const given = { step, question: asked, answer, chosen, outcome: null };
+      if (question?.isAccusation) homework.saveAccusation(given);
+      else homework.saveAnswer(given);
       alone.answer(answer);
     },
   };
 
-  // Restores the saved answer after a reload, unless it names a suspect: the secret roles are assigned again.
-  onMount(() => {
+  /** Gives the answer from before a reload, or from another tab. Not one that names a suspect: each play has new roles. */
+  function giveSavedAnswer(): void {
     const given = homework.answerAt(step);
     if (given && question && !question.isAccusation) alone.answer(given.answer);
+  }
+  const answerCount = $derived(homework.progress.answers.length);
+  $effect(() => {
+    void answerCount;
+    untrack(giveSavedAnswer);
   });
+
+  /** The step that this tab has last played, and the one that it has last seen stored. */
+  const last = untrack(() => ({ played: step, stored: savedStep }));
 
   function saveProgress(): void {
     const { poll, own, record } = alone.present;
-    homework.change({ step });
+    homework.noteStepsSeen(Math.max(last.stored, phase === 'ask' ? step : step + 1));
+    // Only a move is stored. Otherwise a tab that follows would pull the other one back to an open question.
+    if (step !== last.played) {
+      last.played = step;
+      last.stored = step;
+      homework.goToStep(step);
+    }
     const given = poll && homework.answerAt(poll.step);
-    if (poll && given && own?.chosen === given.answer) {
+    if (poll && given && (!poll.isAccusation || own?.chosen === given.answer)) {
       const right = poll.answers[poll.right ?? -1]?.text ?? null;
-      homework.saveAnswer({
-        ...given,
-        outcome: { right, isRight: own.isRight ?? false, why: poll.why },
-      });
+      const isRight = given.answer === poll.right;
+      homework.saveOutcome(poll.step, { right, isRight, why: poll.why });
     }
     if (!record) return;
     homework.finishLesson(simulation.lesson);
-    markLessonDone(simulation.lesson.id);
+    changeCourseProgress((progress) => withLessonDone(progress, simulation.lesson.id));
   }
   $effect(() => {
     void [step, phase];
     untrack(saveProgress);
+  });
+
+  $effect(() => {
+    if (homework.progress.step !== last.stored) untrack(onOvertaken);
   });
 </script>
 

@@ -10,6 +10,7 @@
   import ForeignAgendaNote from '#features/workshop/ui/lessons/agendas/ForeignAgendaNote.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import { isWorkKept } from '#ui/base/work/stored-work.ts';
   import { editAgendaCopy, startRoomWithAgenda } from '../actions.ts';
   import ItemDetails from '../ItemDetails.svelte';
   import { agendaItemInfo, agendaItemTypeLabels } from '../item-info.ts';
@@ -20,6 +21,11 @@
   const { homework, onHandout }: { homework: Homework; onHandout: () => void } = $props();
   const { agenda, progress, isBegun } = $derived(homework);
   const opened = $derived({ agenda: homework.original, isForeign: true });
+  const storageText = $derived(
+    isWorkKept()
+      ? 'This browser keeps your place and your answers, and sends them to nobody.'
+      : 'This browser cannot keep your answers, so finish in this tab. It sends them to nobody.',
+  );
   const label = $derived.by(() => {
     if (!isBegun) return 'Play it alone';
     return progress.index < agenda.items.length
@@ -28,7 +34,7 @@
   });
 </script>
 
-<Page title="An agenda from a link" section="learn" onForgotten={() => homework.forget()}>
+<Page title="An agenda from a link" section="learn">
   {#snippet heading()}
     <h1 dir="auto"><Text value={agendaTitle(agenda)} /></h1>
   {/snippet}
@@ -40,8 +46,7 @@
           agendaMinutes(agenda),
           'minute',
         )}.
-        This browser keeps your place and your answers, and sends them to nobody. At the end you
-        get a summary to save or print."
+        {storageText} At the end you get a summary to save or print."
       />
     </p>
     <div class="row wrap">

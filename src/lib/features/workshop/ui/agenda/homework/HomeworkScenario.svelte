@@ -20,7 +20,7 @@
   const isUnsolved = $derived(tasks && !homework.isItemDone);
 
   function onNext() {
-    if (step < last) return homework.change({ step: step + 1 });
+    if (step < last) return homework.goToStep(step + 1);
     if (!tasks) homework.finishItem();
     homework.go(1);
   }
@@ -31,7 +31,7 @@
   {title}
   remark="step {step + 1} of {last + 1}"
   next={step < last ? 'Next step' : isUnsolved ? 'Skip' : next}
-  onBack={() => (step > 0 ? homework.change({ step: step - 1 }) : homework.go(-1))}
+  onBack={() => (step > 0 ? homework.goToStep(step - 1) : homework.go(-1))}
   {onNext}
 >
   <ScenarioBoard {player} stop={step} large={false} />

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { goto } from '$app/navigation';
   import { navigating, page } from '$app/state';
   import { lessonNamed } from '#features/workshop/lessons/content/index.ts';
@@ -33,7 +34,7 @@
   async function open(lesson: Lesson, linked = '') {
     const seed = Math.floor(Math.random() * 2 ** 30);
     const { step, problem } = parseLinkedStep(lesson, linked);
-    const first = linked === '' ? stepToContinue(lesson, readCourseProgress()) : step;
+    const first = linked === '' ? stepToContinue(lesson, untrack(readCourseProgress)) : step;
     return { simulation: await SimulatedLesson.open(lesson, seed, first), problem };
   }
 </script>

@@ -6,6 +6,7 @@
     lessonAddress,
     completeLesson,
     bookmarkStep,
+    noteLessonOpened,
   } from '#features/workshop/ui/learn/completion.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { AloneLessonPlayer } from './alone-lesson-player.svelte.ts';
@@ -30,7 +31,13 @@
   const { lesson } = $derived(simulation);
   const step = $derived(alone.present.step);
   const isFinished = $derived(alone.present.record !== null);
-  $effect(() => (isFinished ? completeLesson(lesson) : bookmarkStep(lesson, step)));
+  let isJustOpened = true;
+  $effect(() => {
+    if (isFinished) completeLesson(lesson);
+    else if (isJustOpened) noteLessonOpened(lesson, step);
+    else bookmarkStep(lesson, step);
+    isJustOpened = false;
+  });
 
   const address = $derived(lessonStepAddress(lesson, alone.linkedStep));
   $effect(() => {

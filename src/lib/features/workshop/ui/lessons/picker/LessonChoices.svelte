@@ -40,7 +40,7 @@
   /** The chosen lesson, while the facilitator decides who gets its card. */
   let dealing = $state.raw<Lesson | null>(null);
   let shown = $state.raw(untrack(() => first));
-  let stored = $state.raw(storedAgendas());
+  const stored = $derived(storedAgendas());
   /** The agenda that was last opened from a link or a file. It stays in the list. */
   const draft = new SheetDraft('lessons', () => ({ foreign: [] as readonly OpenedAgenda[] }));
 
@@ -72,8 +72,6 @@
     else void start({ agenda, index: 0 });
   }
 </script>
-
-<svelte:window onstorage={() => (stored = storedAgendas())} />
 
 {#if isStarting}
   <p role="status">Starting…</p>

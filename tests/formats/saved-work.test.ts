@@ -2,8 +2,8 @@
  * Students' code, lecturers' agendas and the entries of local storage open in every later release. The files in
  * `features/own-code/judge/files` and the lies in `runtime/lie/solutions.ts` show that such code still runs.
  */
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { browserStorage } from '#runtime/platform/site-data.ts';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { browserStorage, tabStorage } from '#runtime/platform/site-data.ts';
 import { parseCodeLink } from '#features/own-code/judge/code-link.ts';
 import { stagePassId, stagePassStatusOf } from '#features/own-code/ui/code/course/given-stages.ts';
 import { describeStageStatus } from '#features/own-code/ui/code/judge-text.ts';
@@ -21,7 +21,7 @@ import {
 } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
 import { storedAgendas } from '#features/workshop/ui/lessons/agendas/stored-agendas.ts';
 import { Homework } from '#features/workshop/ui/agenda/homework/homework.svelte.ts';
-import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
+import { placesOf, readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
 import { loadLostDisks } from '#runtime/room/seats/lost-disk.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { indexedSeats } from '#runtime/tab/storage/seat-index.ts';
@@ -131,6 +131,23 @@ test('homework opens with its answers, and the course with its progress', async 
     done: ['one-list'],
     bookmark: { id: 'two-are-left', title: 'Two are left', step: 1 },
   });
+});
+
+test('a late answer, the places in several lessons, and work that a full storage has refused all open', () => {
+  const { agenda, localStorage, sessionStorage } = readJsonFixture('stored-work/storage.json');
+  for (const [key, text] of Object.entries(localStorage)) browserStorage.set(key, text);
+  for (const [key, text] of Object.entries(sessionStorage)) tabStorage.set(key, text);
+  onTestFinished(() => {
+    for (const key of Object.keys(localStorage)) browserStorage.drop(key);
+    for (const key of Object.keys(sessionStorage)) tabStorage.drop(key);
+  });
+  expect(new Homework(agenda).progress).toMatchObject({
+    name: 'Ben',
+    restarts: 1,
+    stepsSeen: { 0: 1 },
+    answers: [{ isLate: true, outcome: { isRight: false } }],
+  });
+  expect(placesOf(readCourseProgress())).toEqual({ 'two-are-left': 1, 'who-takes-over': 0 });
 });
 
 test('the name, the inspector and the statement of a lost disk are remembered', () => {

@@ -4,7 +4,7 @@ export interface WorkDescription {
   /** Completes the sentence “This browser does not save …”. */
   readonly label: string;
   /** Downloads the work. Absent if this kind of work has no file. */
-  readonly saveFile?: () => void;
+  readonly saveFile?: (() => void) | undefined;
 }
 
 export interface RefusedWork extends WorkDescription {

@@ -20,7 +20,7 @@ export interface WorkKind<T> {
   readonly isOfTab?: boolean;
   /** Joins two values that two tabs have made from `base`, unaware of each other. Without it, `newer` wins. */
   readonly merge?: (newer: T, older: T, base: T) => T;
-  readonly saveFile?: (value: T) => void;
+  readonly saveFile?: ((value: T) => void) | undefined;
 }
 
 /** In the tab's storage: the stored text from which a refused one was made. It is empty if there was none. */

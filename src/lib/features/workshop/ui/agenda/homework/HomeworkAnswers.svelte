@@ -25,7 +25,9 @@
       />
     </strong>
     {#if restarts > 0}<Text value="This is attempt {restarts + 1}." />{/if}
-    Wrong guesses are normal. This browser made the summary, and nobody has checked it.
+    <Text
+      value="Wrong guesses are normal. This browser made the summary, and nobody has checked it."
+    />
   </p>
   {#each agenda.items as item, index (index)}
     <section>

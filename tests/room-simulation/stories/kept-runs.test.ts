@@ -7,11 +7,13 @@ import { SeatRecords } from '#runtime/tab/storage/seat-records.ts';
 import { setupFromSavedRun } from '#ui/screens/saved-run/continue-run.ts';
 import { dumpDisk } from '../../formats/seat-disk.ts';
 import { playTimeline } from '../../ui/screens/alone/timeline-helpers.ts';
+import { roomsPageHash } from '../world/tab.ts';
 import { performAction, startNextEpoch, storeValue } from './helpers/actions.ts';
+import { fillDisk, unsavedOn } from './helpers/full-disk.ts';
 import { peopleInGroup, splitIntoGroups } from './helpers/groups.ts';
 import { gunzipText, replayFile, replaySummaryOf, saveRun } from './helpers/saved-run.ts';
 import { sessionOf, viewOf } from './helpers/screen.ts';
-import { inLobby, inRoom, plainDevices, waitFor } from './helpers/story.ts';
+import { expectWithin, inLobby, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -25,7 +27,6 @@ async function resultOf(room, work) {
 const platformOf = (person) => person.tab.page.platform;
 const storedPiecesOf = (room, person, id = sessionOf(person).id) =>
   resultOf(room, readPieces(platformOf(person), id));
-const problemOn = (person) => viewOf(person).header.problem;
 const whysIn = ({ missing }) => missing.map(({ name, why }) => `${name} ${why}`);
 const startsIn = async ({ file }) =>
   (await replayFile(file)).incarnations.map(({ head, end }) => `${head.name} ${end}`).sort();
@@ -34,20 +35,6 @@ async function reload(room, ...people) {
   for (const person of people) {
     person.tab.reload();
     await room.pass(8_000);
-  }
-}
-
-/** The browser of `person` refuses each write for which `isFull` holds, given the store's name and the databases. */
-function fillDisk(person, isFull) {
-  const databases = platformOf(person).indexedDB()._databases;
-  for (const method of ['put', 'add']) {
-    const write = IDBObjectStore.prototype[method];
-    vi.spyOn(IDBObjectStore.prototype, method).mockImplementation(function (...parameters) {
-      const { name, _rawDatabase } = this.transaction.db;
-      if (databases.get(name) === _rawDatabase && isFull(this.name, databases))
-        throw new DOMException('No space', 'QuotaExceededError');
-      return write.apply(this, parameters);
-    });
   }
 }
 
@@ -110,20 +97,28 @@ test('on a full disk the recordings give way to a replica’s write, and the scr
       return room.now < freeAt;
     });
     await storeValue(room, ben, 'lunch', 'soup');
-    await waitFor(room, 20_000, () => problemOn(ben).includes('refused to store the recordings'));
+    await waitFor(room, 20_000, () => unsavedOn(ben).includes('the run'));
     expect(conditions).toEqual(new Set(['running']));
     expect((await saveRun(room, ana)).missing).toEqual([]);
 
     room.onPoll = () => undefined;
     isFull = false;
-    await waitFor(room, 80_000, () => problemOn(ben) === '');
+    await waitFor(room, 80_000, () => unsavedOn(ben).length === 0);
     await reload(room, ben);
     expect((await saveRun(room, ana)).missing).toEqual([]);
   }));
 
+test('the note about an unsaved run ends when its person leaves the room', () =>
+  inRoom(async (room, [, ben]) => {
+    fillDisk(ben, (store) => store !== 'journal');
+    await waitFor(room, 40_000, () => unsavedOn(ben).filter((one) => one === 'the run').length > 1);
+    ben.tab.navigate(roomsPageHash);
+    await expectWithin(room, 5_000, () => unsavedOn(ben), []);
+  }));
+
 test.each([
-  ['identity', 'newest events, votes or results'],
-  ['statements', 'signed statements'],
+  ['identity', 'the state of this room'],
+  ['statements', 'the run'],
 ])('a refused write of %s shows until it has been repeated', (refused, text) =>
   inRoom(
     async (room, [ana]) => {
@@ -131,9 +126,9 @@ test.each([
       fillDisk(ana, (store) => isFull && store === refused);
       void room.facilitatorActions.allowLies(false);
       await storeValue(room, ana, 'lunch', 'soup');
-      await waitFor(room, 2_000, () => problemOn(ana).includes(text));
+      await waitFor(room, 2_000, () => unsavedOn(ana).includes(text));
       isFull = false;
-      await waitFor(room, 5_000, () => !problemOn(ana).includes(text));
+      await waitFor(room, 5_000, () => !unsavedOn(ana).includes(text));
       const { id, code } = sessionOf(ana);
       const { records } = await resultOf(room, SeatRecords.open(platformOf(ana), id));
       const { value } = await resultOf(room, records.get(`config/${code}`));

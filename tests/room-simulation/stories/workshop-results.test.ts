@@ -9,6 +9,7 @@ import { csvByPerson } from '#features/workshop/ui/results/csv.ts';
 import { present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
+import { fillDisk, unsavedOn } from './helpers/full-disk.ts';
 import {
   becomeWall,
   castVote,
@@ -78,8 +79,9 @@ test('a wall with a full disk says so, and confirms no open vote until it is sto
       await becomeWall(room);
       await startLesson(room, wall, { agenda: quiz, index: 0 });
       await expectOnScreens(room, [ben], questionOn, question.text);
-      const { seat, platform } = sessionOf(wall);
-      seat.put = () => Promise.resolve({ ok: false, error: 'The disk is full.' });
+      const { platform } = sessionOf(wall);
+      let isFull = true;
+      fillDisk(wall, () => isFull);
       roomLessonsOf(ben).answer(1);
       await expectOnScreens(room, [wall], turnoutTextOn, '1 of 2');
       await room.pass(3_000);
@@ -88,9 +90,9 @@ test('a wall with a full disk says so, and confirms no open vote until it is sto
         expect.objectContaining({ label: 'the votes and results', saveFile: expect.any(Function) }),
       );
 
-      delete seat.put;
+      isFull = false;
       await waitFor(room, screenWaitMsMax, () => slideOn(ben)?.own?.isCounted);
-      await waitFor(room, screenWaitMsMax, () => platform.unsavedWork.all.length === 0);
+      await waitFor(room, screenWaitMsMax, () => unsavedOn(wall).length === 0);
       ben.tab.close();
       await reload(room, wall);
       expect([...controllerOf(wall).ballots.newest().values()]).toMatchObject([{ answer: 1 }]);

@@ -1,5 +1,6 @@
 /** The recordings of members in a page without a room. */
 import { gzip } from '#runtime/platform/gzip.ts';
+import { UnsavedWork } from '#runtime/platform/unsaved-work.ts';
 import { RecordingExchange } from '#runtime/room/recording/recording-exchange.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 
@@ -8,6 +9,7 @@ export const pageWithoutStorage = (clock) => ({
   clock,
   gzip,
   tabStorage: { get: () => null, drop: () => undefined },
+  unsavedWork: new UnsavedWork(),
   onTabEvent: () => undefined,
   indexedDB: () => {
     throw new DOMException('Denied', 'SecurityError');

@@ -63,7 +63,6 @@ import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts'
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { messagesSentIn } from '#runtime/cluster/cluster-model.ts';
-import { storageProblemOf } from '#ui/cluster/status/storage-problem.ts';
 import { lossTexts } from '#ui/cluster/model/events/order-texts.ts';
 
 /** An idle screen takes a snapshot only this often, in ms, to save battery. */
@@ -154,7 +153,6 @@ export class RoomScreen {
     this.#stop.push(() => tab.close());
     this.#stop.push(handle.door.onChange(() => this.redraw.soon()));
     this.#stop.push(handle.hall.listen(({ type }) => type === 'changed' && this.redraw.soon()));
-    this.#stop.push(handle.seat.onRefusal(() => this.redraw.soon()));
     this.#stop.push(handle.rollCall.listen(() => this.redraw.soon()));
     this.redraw = new RedrawScheduler(
       this.#platform,
@@ -383,7 +381,7 @@ export class RoomScreen {
     const mayOrder = facilitator.isOpen && !group;
     const { tab, isDemo } = this.#member;
     const signaling = withServerLoss(tab.facts().signaling, this.#handle);
-    const problem = `${this.#problem} ${storageProblemOf(this.#handle)}`.trim();
+    const problem = this.#problem;
     const facilitation = facilitationOf(this.#handle);
     const nextEpoch = nextEpochOf(this.#handle);
     const context = { signaling, problem, mayOrder, group, facilitation, nextEpoch };

@@ -9,6 +9,7 @@ import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
+import { runWork } from '#runtime/platform/unsaved-work.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import { deletesRun, isRunKept } from '#runtime/room/recording/recording-order.ts';
 import {
@@ -296,6 +297,7 @@ export class ClusterRecord {
     return this.#storage.onDisk(
       `record-${number % this.#limits.piecesMax}`,
       v.nullable(pieceSchema),
+      runWork,
     );
   }
 }

@@ -5,11 +5,19 @@ export interface WorkDescription {
   readonly label: string;
   /** Downloads the work. Absent if this kind of work has no file. */
   readonly saveFile?: (() => void) | undefined;
+  /** A sentence that says where to save the work, if that takes more than one press. */
+  readonly advice?: string;
 }
 
+/** A room's record, its recordings and its signed statements. */
+export const runWork: WorkDescription = {
+  label: 'the run',
+  advice: 'To keep the run, save it under “Recording” in the room’s menu.',
+};
+
 export interface RefusedWork extends WorkDescription {
-  /** Tries the write again. */
-  readonly retry: () => void;
+  /** Tries the write again. Absent if its writer does so by itself. */
+  readonly retry?: () => void;
   /** Whether the browser asks before the tab closes. Not for a room's work, because a room may reload its page. */
   readonly asksBeforeClosing?: boolean;
 }
@@ -39,7 +47,7 @@ export class UnsavedWork {
   }
 
   retry(): void {
-    for (const work of this.all) work.retry();
+    for (const work of this.all) work.retry?.();
   }
 
   /** Calls `listener` when work enters or leaves the list. */

@@ -16,10 +16,7 @@ import type { MemberStorage } from './seats/member-storage.ts';
 import type { SessionEvent } from './session-events.ts';
 
 /** The running epoch: its configuration, and this member's client. */
-export type EpochHandle = Pick<
-  EpochRun,
-  'genesis' | 'setting' | 'membership' | 'submit' | 'watch' | 'areStatementsRefused'
->;
+export type EpochHandle = Pick<EpochRun, 'genesis' | 'setting' | 'membership' | 'submit' | 'watch'>;
 
 /** One member's access to one room. The member is a person or a bot. */
 export interface RoomHandle {

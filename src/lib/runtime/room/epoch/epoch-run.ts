@@ -27,6 +27,7 @@ import type {
   TimeMode,
   WaitingCounts,
 } from '#runtime/tab/worker-messages.ts';
+import { runWork, type WorkDescription } from '#runtime/platform/unsaved-work.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { refetchCode } from '#runtime/platform/code-schedule.ts';
 import { epochSettingOf, protocolVersionProblem, type Genesis } from './genesis.ts';
@@ -81,8 +82,6 @@ export class EpochRun {
   machine: ReplicaMachine | null = null;
   /** The messages that a freeze or the desk keeps back. */
   counts = nothingWaiting;
-  /** Whether the disk refuses the signed statements that the replica has seen. */
-  areStatementsRefused = false;
   /** Aborted when the epoch is over for this tab. */
   readonly #over = new AbortController();
   readonly #platform: MemberPlatform;
@@ -261,6 +260,12 @@ export class EpochRun {
     this.#incarnations.end('over');
     this.machine?.crash();
     this.#client.close();
+    this.#reportStatements(null);
+  }
+
+  /** Lists the signed statements that the replica has seen as unsaved; with `null`, no longer. */
+  #reportStatements(refused: WorkDescription | null): void {
+    this.#platform.unsavedWork.report(`statements/${this.#seat.id}`, refused);
   }
 
   #halt(why: string, forGood: boolean): void {
@@ -270,7 +275,7 @@ export class EpochRun {
   #onStart(machine: ReplicaMachine): void {
     this.#client.connect(machine);
     this.lostWrites.started();
-    this.areStatementsRefused = false;
+    this.#reportStatements(null);
     const { id: member, name } = this.#seat;
     const { incarnation, source } = machine;
     const file = source !== null && { source };
@@ -289,7 +294,8 @@ export class EpochRun {
     if (event.type === 'condition') return this.#onCondition(event.state);
     if (event.type === 'codeMissing') return void this.#restartReplicaWithCode();
     if (event.type === 'waiting') this.counts = event;
-    if (event.type === 'statementsRefused') this.areStatementsRefused = event.isRefused;
+    if (event.type === 'statementsRefused')
+      this.#reportStatements(event.isRefused ? runWork : null);
     if (event.type === 'unstored') this.lostWrites.report(event.unstored);
     this.#emit(event);
     if (event.type === 'send' && event.recorded !== '') this.#record(event.recorded);

@@ -40,11 +40,6 @@ export class RecordingStore {
     this.#tab.ofSeat(options.seat);
   }
 
-  /** Whether a reload would lose recordings of this tab. */
-  get isRefused(): boolean {
-    return this.#tab.isRefused;
-  }
-
   /** A new incarnation begins. Returns whether to record it. */
   begin(head: IncarnationHeader): boolean {
     const { platform, seat, code: room } = this.#options;
@@ -89,6 +84,7 @@ export class RecordingStore {
     this.end('crashed');
     this.#dropUnwanted();
     if (this.#options.seat.isHeld) this.#tab.writeAtOnce(this.#options.seat);
+    this.#tab.onLeft();
   }
 
   /** Returns the chunk that starts at byte `first`. Reading from 0 first compresses the newest lines, to include them. */

@@ -10,6 +10,7 @@ import * as v from 'valibot';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { delay } from '#runtime/platform/clock.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { runWork } from '#runtime/platform/unsaved-work.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
 import {
   deleteRecordings,
@@ -30,6 +31,8 @@ const calmMs = 2_000;
 const shortagePauseMs = 60_000;
 /** The most compressed bytes that a closing page leaves in the tab's storage, which other data needs too. */
 const unwrittenBytesMax = 786_432;
+/** Lists the recordings as unsaved, while the disk refuses them or needs their space. */
+const workKey = 'recordings';
 
 /** The pieces of a page that was closing, because a write to the disk may not end then. */
 const unwrittenKeyOf = ({ id }: RecordingSeat): string => `synod-recording-end/${id}`;
@@ -65,8 +68,6 @@ const sumOf = (recordings: readonly Recording[], sizeOf: (one: Recording) => num
 const ofPage = new WeakMap<PagePlatform, TabRecordings>();
 
 export class TabRecordings {
-  /** Whether a reload would lose recordings, because the disk has refused them or has needed their space. */
-  isRefused = false;
   readonly #platform: PagePlatform;
   readonly #seats = new Map<RecordingSeat, SeatRecordings>();
   /** The seats that are being left. A closing page leaves them before this object learns that it closes. */
@@ -143,7 +144,7 @@ export class TabRecordings {
     ofSeat.recordings = ofSeat.recordings.filter((other) => other !== recording);
     ofSeat.droppedBytes.set(room, (ofSeat.droppedBytes.get(room) ?? 0) + recording.packedBytes);
     void deleteRecordings(this.#platform, seat.id, incarnation);
-    if (this.#all().length === 0) this.isRefused = false;
+    this.#endWarningIfEmpty();
   }
 
   /** Call it about once a second. */
@@ -165,6 +166,15 @@ export class TabRecordings {
       ? delay(this.#platform.clock, 0)
       : writePieces(this.#platform, pieces, undefined);
     void writing.then(() => this.#leaving.delete(seat));
+  }
+
+  /** A member has left its room. The tab gives up the seat right after that, unless it enters another room with it. */
+  onLeft(): void {
+    void delay(this.#platform.clock, 0).then(() => this.#endWarningIfEmpty());
+  }
+
+  #endWarningIfEmpty(): void {
+    if (this.#all().length === 0) this.#platform.unsavedWork.report(workKey, null);
   }
 
   get #isPaused(): boolean {
@@ -219,7 +229,7 @@ export class TabRecordings {
     if (pieces.length === 0) return;
     const counts = recordings.map((one) => [one, one.pieces.length] as const);
     const outcome = await writePieces(this.#platform, pieces, earlier);
-    this.isRefused = outcome !== 'stored';
+    this.#platform.unsavedWork.report(workKey, outcome === 'stored' ? null : runWork);
     if (outcome === 'stored') for (const [recording, count] of counts) recording.stored = count;
     if (outcome !== 'short') return;
     for (const recording of this.#all()) recording.stored = 0;

@@ -47,7 +47,11 @@ export class MemberStorage {
     this.#options = options;
   }
 
-  onDisk<T>(name: string, schema: v.GenericSchema<unknown, T>): DiskValue<T> {
+  onDisk<T>(
+    name: string,
+    schema: v.GenericSchema<unknown, T>,
+    work?: WorkDescription,
+  ): DiskValue<T> {
     const { seat } = this.#options;
     const key = this.#keyOf(name);
     return {
@@ -55,7 +59,7 @@ export class MemberStorage {
         const stored = await seat.get(key);
         return stored.ok ? parseOrNull(schema, stored.value) : null;
       },
-      save: (value) => seat.put(key, value as Json),
+      save: (value) => seat.put(key, value as Json, work),
     };
   }
 

@@ -1,6 +1,6 @@
 /**
  * People's work in a seat's database, such as a workshop's votes. Only one tab holds a seat, so no other writes here.
- * If the browser refuses a write, the page says so until a later one succeeds.
+ * A write never destroys a stored value that this page could not read.
  */
 import * as v from 'valibot';
 import type { Json } from '#protocols/shared/contract/replica.ts';
@@ -22,7 +22,7 @@ export class SeatWork<T> {
   #isRead = false;
   /** The running {@link #keepUnread}. Writes wait for it in their order. */
   #keeping: Promise<PersistOutcome> | null = null;
-  /** Counts the writes. Only the outcome of the last one is reported. */
+  /** Counts the writes. Only the last one is tried again. */
   #writes = 0;
 
   constructor(options: SeatWorkOptions<T>) {
@@ -45,13 +45,11 @@ export class SeatWork<T> {
     if (!this.#isRead) this.#keeping ??= this.#keepUnread();
     const kept = this.#keeping && (await this.#keeping);
     this.#keeping = null;
-    const outcome = kept && !kept.ok ? kept : await seat.put(key, value as Json);
-    if (write !== this.#writes) return outcome;
-    const hasRecovered = outcome.ok && unsavedWork.has(key);
+    const isBlocked = kept !== null && !kept.ok;
+    // The seat repeats a write that it was given. It never gets a blocked one.
     const retry = (): void => void (write === this.#writes && this.save(value));
-    unsavedWork.report(key, outcome.ok ? null : { ...work, retry });
-    if (hasRecovered) unsavedWork.retry();
-    return outcome;
+    unsavedWork.report(key, isBlocked ? { ...work, retry } : null);
+    return isBlocked ? kept : seat.put(key, value as Json, work);
   }
 
   /** Copies a damaged or newer value, or one whose read has failed, to a key of its own. */

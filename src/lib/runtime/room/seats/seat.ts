@@ -3,6 +3,7 @@ import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import { hexToBytes } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
+import type { WorkDescription } from '#runtime/platform/unsaved-work.ts';
 import type { PersistOutcome } from '#runtime/host/storage.ts';
 import type {
   SeatRecordReadOutcome,
@@ -29,7 +30,6 @@ export class Seat {
   /** Why the seat was lost; `null` while this tab holds it. */
   #lost: string | null = null;
   #isHeld = true;
-  readonly #refusalListeners = new Set<() => void>();
   #listeners: ((why: string) => void)[] = [];
 
   private constructor(held: {
@@ -50,7 +50,6 @@ export class Seat {
       publicKey: hexToBytes(facts.publicKey),
       secretKey: hexToBytes(facts.secretKey),
     };
-    this.#records.onRefusal = () => this.#refusalListeners.forEach((listener) => listener());
     this.#claim.onLost(() => this.lose('Another tab holds this seat: it was there first.'));
   }
 
@@ -127,24 +126,14 @@ export class Seat {
     return this.#records.get(key);
   }
 
-  put(key: string, value: Json): Promise<PersistOutcome> {
-    return this.#records.put(key, value);
+  /** @param work what the page says and offers while the browser refuses the value */
+  put(key: string, value: Json, work?: WorkDescription): Promise<PersistOutcome> {
+    return this.#records.put(key, value, work);
   }
 
   /** Deletes the records from key `first` up to, but without, `end`. */
   deleteRange(first: string, end: string): Promise<PersistOutcome> {
     return this.#records.deleteRange(first, end);
-  }
-
-  /** Whether a reload would lose values of {@link put}, because the browser has refused them. They are tried again. */
-  get hasRefusedRecords(): boolean {
-    return this.#records.hasRefusedRecords;
-  }
-
-  /** Calls `listener` when {@link hasRefusedRecords} may have changed. Returns a function that stops this. */
-  onRefusal(listener: () => void): () => void {
-    this.#refusalListeners.add(listener);
-    return () => this.#refusalListeners.delete(listener);
   }
 
   /** Calls `listener` once the seat is forgotten, cleared or claimed elsewhere. The replica must then stop. */

@@ -2,6 +2,7 @@
  * The page's access to the `identity` store of a seat's database. One record holds the seat's metadata, so that its fields
  * change together. Beside it are small records of the room, such as the genesis chain. Every write is strict: once
  * acknowledged, it survives a crash of the machine. A record that the browser refuses stays in memory, and is tried again.
+ * The page lists it as unsaved meanwhile.
  */
 import * as v from 'valibot';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
@@ -10,6 +11,7 @@ import type { PersistOutcome } from '#runtime/host/storage.ts';
 import { describeStorageError, type OpenDbFailure, type SeatDb } from './seat-db.ts';
 import { delay } from '#runtime/platform/clock.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
+import type { WorkDescription } from '#runtime/platform/unsaved-work.ts';
 import { SeatConnection } from './seat-connection.ts';
 
 const counter = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -55,14 +57,14 @@ const strict = { durability: 'strict' } as const;
 /** How long a refused record waits for its next try, in ms. */
 const retryMs = 3_000;
 const supersededText = 'Another tab has used this seat meanwhile.';
+const roomState: WorkDescription = { label: 'the state of this room' };
 
 export class SeatRecords {
-  /** Called when {@link hasRefusedRecords} may have changed. */
-  onRefusal: () => void = () => undefined;
   readonly #platform: PagePlatform;
+  readonly #member: MemberId;
   readonly #gone: (why: string) => void;
   /** The newest value of each record whose write has not succeeded yet. */
-  readonly #unwritten = new Map<string, { readonly value: Json }>();
+  readonly #unwritten = new Map<string, { readonly value: Json; readonly work: WorkDescription }>();
   /** The keys of those that the browser has refused, in the order of their next tries. */
   readonly #refused = new Set<string>();
   #isRetrying = false;
@@ -73,10 +75,12 @@ export class SeatRecords {
 
   private constructor(
     platform: PagePlatform,
+    member: MemberId,
     connection: SeatConnection,
     gone: (why: string) => void = () => undefined,
   ) {
     this.#platform = platform;
+    this.#member = member;
     this.#gone = gone;
     this.#connection = connection;
   }
@@ -89,7 +93,7 @@ export class SeatRecords {
   ): Promise<SeatRecordsOutcome> {
     const opened = await SeatConnection.open(platform, facts.id, 'create', gone);
     if (!opened.ok) return opened;
-    const records = new SeatRecords(platform, opened.connection, gone);
+    const records = new SeatRecords(platform, facts.id, opened.connection, gone);
     try {
       await opened.connection.use(async (db) => {
         const transaction = db.transaction('identity', 'readwrite', strict);
@@ -111,7 +115,7 @@ export class SeatRecords {
   ): Promise<SeatRecordsOutcome> {
     const opened = await SeatConnection.open(platform, member, 'existing', gone);
     if (!opened.ok) return opened;
-    const records = new SeatRecords(platform, opened.connection, gone);
+    const records = new SeatRecords(platform, member, opened.connection, gone);
     try {
       const record = await opened.connection.use((db) => db.get('identity', metadataKey));
       const facts = metadataOf(member, record);
@@ -146,8 +150,9 @@ export class SeatRecords {
     );
   }
 
-  put(key: string, value: Json): Promise<PersistOutcome> {
-    this.#unwritten.set(key, { value });
+  /** @param work what the page says and offers while the browser refuses the value */
+  put(key: string, value: Json, work = roomState): Promise<PersistOutcome> {
+    this.#unwritten.set(key, { value, work });
     return this.#write(key);
   }
 
@@ -159,11 +164,6 @@ export class SeatRecords {
       await db.delete('identity', IDBKeyRange.bound(recordKey(first), recordKey(end), false, true));
       return { ok: true } as const;
     });
-  }
-
-  /** Whether a reload would lose records, because the browser has refused them. */
-  get hasRefusedRecords(): boolean {
-    return this.#refused.size > 0;
   }
 
   /** Each attempt writes the newest value, so that a repeated one cannot undo a later {@link put}. */
@@ -185,12 +185,16 @@ export class SeatRecords {
       if (result.ok && this.#unwritten.get(key) === newest) this.#unwritten.delete(key);
       return result;
     }, 2);
-    const wasRefused = this.#refused.delete(key);
-    const isRefused = !outcome.ok && this.#unwritten.has(key) && !this.#isClosed;
-    if (isRefused) this.#refused.add(key);
-    if (isRefused !== wasRefused) this.onRefusal();
-    if (isRefused && !this.#isRetrying) void this.#retryRefused();
+    const refused = outcome.ok || this.#isClosed ? undefined : this.#unwritten.get(key);
+    this.#setRefused(key, refused?.work ?? null);
+    if (refused && !this.#isRetrying) void this.#retryRefused();
     return outcome;
+  }
+
+  #setRefused(key: string, work: WorkDescription | null): void {
+    const wasRefused = this.#refused.delete(key);
+    if (work) this.#refused.add(key);
+    if (work || wasRefused) this.#platform.unsavedWork.report(`${this.#member}/${key}`, work);
   }
 
   async #retryRefused(): Promise<void> {
@@ -223,6 +227,7 @@ export class SeatRecords {
 
   close(): void {
     this.#isClosed = true;
+    for (const key of this.#refused) this.#setRefused(key, null);
     this.#connection.close();
   }
 }

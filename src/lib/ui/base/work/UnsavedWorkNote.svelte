@@ -12,6 +12,7 @@
   const refused = $derived(refusedWork());
   const labels = $derived([...new Set(refused.map(({ label }) => label))]);
   const files = $derived(refused.filter(({ saveFile }) => saveFile));
+  const advice = $derived([...new Set(refused.flatMap((work) => work.advice ?? []))].join(' '));
   const list = $derived(new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(labels));
 
   // After the storage has recovered, the next refusal shows again.
@@ -25,7 +26,7 @@
     <div class="row wrap spread">
       <p role="alert">
         <strong><Text value="This browser does not save {list}." /></strong>
-        Its storage is full or switched off.
+        <Text value="Its storage is full or switched off. {advice}" />
       </p>
       {#each files as { label, saveFile }, i (i)}
         <button class="compact" type="button" onclick={saveFile}>

@@ -186,14 +186,6 @@ test('a file loses no text, and does not run in the run that is open', async ({ 
   expect(await downloaded(page, 'Download the file')).toBe(sourceWithoutHeartbeats);
 });
 
-test('a second tab follows', { tag: '@tabs' }, async ({ context, page }) => {
-  const second = await context.newPage();
-  await page.goto('/#/code');
-  await second.goto('/#/code');
-  await setEditorText(second, '// From the second tab');
-  await expect(codeEditorOf(page)).toHaveText('// From the second tab');
-});
-
 test('full storage loses nothing, and “Forget me” deletes it all', async ({ page }) => {
   await page.goto('/#/code');
   await setEditorText(page, '// Short');

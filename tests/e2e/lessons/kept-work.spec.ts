@@ -6,6 +6,7 @@ import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two
 import { agendaLink } from '#features/workshop/ui/lessons/agendas/agenda-link.ts';
 import { answerTextOf } from '../../features/workshop/lessons/lesson-text.ts';
 import { expectAccessible } from '../helpers/axe.ts';
+import { codeEditorOf, setEditorText } from '../helpers/code-page.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import { jumpToResult } from '../helpers/lessons.ts';
 import { buttonNamed, press } from '../helpers/room.ts';
@@ -33,7 +34,7 @@ const fillStorage = (page: Page) =>
   });
 
 test(
-  'homework follows a second tab, and outlasts a full storage',
+  'homework and code follow a second tab, and homework outlasts a full storage',
   { tag: '@tabs' },
   async ({ page, context }) => {
     const link = linkOf(question('Of five?'), question('Of four?'));
@@ -67,6 +68,10 @@ test(
     for (const tab of [page, second])
       await expect(main(tab)).toContainText('2 of 2 items done. 1 of 2 answers right.');
     await expect(warning).toHaveCount(0);
+
+    for (const tab of [page, second]) await tab.goto('/#/code');
+    await setEditorText(second, '// From the second tab');
+    await expect(codeEditorOf(page)).toHaveText('// From the second tab');
   },
 );
 

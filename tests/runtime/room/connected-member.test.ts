@@ -42,7 +42,7 @@ async function enter(keys: TestKeys, name: string): Promise<ConnectedMember> {
     put: async (key: string, value: unknown) => void disks.set(keys.id + key, value),
   };
   const member = openConnectedMember({
-    platform: browserMemberPlatform,
+    platform: { ...browserMemberPlatform, onTabEvent: () => () => undefined },
     source: hub.source(keys.id),
     seat: seat as unknown as Seat,
     clock,

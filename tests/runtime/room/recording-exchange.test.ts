@@ -3,13 +3,10 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
-import { recordingChunkBytesMax } from '#runtime/room/recording/recording-store.ts';
+import { recordingChunkBytesMax, type RecordingMessage } from '#runtime/room/recording/messages.ts';
 import type { IncarnationHeader, SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
 import { recordedBytesMax } from '#runtime/room/recording/tab-recordings.ts';
-import type {
-  RecordingExchange,
-  RecordingMessage,
-} from '#runtime/room/recording/recording-exchange.ts';
+import type { RecordingExchange } from '#runtime/room/recording/recording-exchange.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { encodeJsonLine, readGzipLines, toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { PlainClock } from '#runtime/platform/clock.ts';

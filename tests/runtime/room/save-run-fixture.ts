@@ -4,7 +4,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { IncarnationHeader } from '#runtime/room/recording/saved-run-format.ts';
-import { recordingChunkBytesMax } from '#runtime/room/recording/recording-store.ts';
+import { recordingChunkBytesMax } from '#runtime/room/recording/messages.ts';
 import type { RecordingExchange } from '#runtime/room/recording/recording-exchange.ts';
 import { buildSavedRun, type SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';

@@ -6,7 +6,7 @@ import { inputBudgets } from '#runtime/budget/limits.ts';
 import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
 import { replayReportOf } from '#runtime/replay/report.ts';
 import { roomMessageRules } from '#runtime/room/guard/message-table.ts';
-import { recordingChunkBytesMax } from '#runtime/room/recording/recording-store.ts';
+import { recordingChunkBytesMax } from '#runtime/room/recording/messages.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';

@@ -25,7 +25,7 @@ import { invitationSchema } from './invitations.ts';
 import { pairAnswerSchema, pairRequestSchema } from './config/device-pairing.ts';
 import { historyMessageSchema, historyWantedSchema } from './epoch/history-collector.ts';
 import { stateMessageSchemas } from './epoch/state-download.ts';
-import { recordingSchema, recordingWantedSchema } from './recording/recording-exchange.ts';
+import { recordingSchema, recordingWantedSchema } from './recording/messages.ts';
 import { rollCallAnswerSchema, rollCallStatusSchema } from './roll-call/messages.ts';
 import { activeSchema } from './writing/idle-tracker.ts';
 

@@ -3,18 +3,16 @@
  * injected link faults do not block them.
  */
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
-import * as v from 'valibot';
-import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 import { PeerRequests } from '../peer-requests.ts';
 import {
   RecordingStore,
-  recordingChunkBytesMax,
   type RecordingChunk,
   type RecordingStoreOptions,
 } from './recording-store.ts';
+import { recordingChunkBytesMax, type RecordingMessage } from './messages.ts';
 import { recordedBytesMax } from './tab-recordings.ts';
 import type { RecordingOrder } from './recording-order.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
@@ -27,29 +25,6 @@ const linkCheckMs = 1_000;
 const askAgainMsMax = 40_000;
 /** An honest tab stops recording only after it has passed its limit. */
 const downloadBytesMax = recordedBytesMax + 8 * recordingChunkBytesMax;
-
-/** Asks for the receiver's recordings, from byte `first` on. */
-export const recordingWantedSchema = v.strictObject({
-  type: v.literal('recordingWanted'),
-  first: integerSchema,
-});
-
-/** A {@link RecordingChunk} of the sender's recordings. */
-export const recordingSchema = v.strictObject({
-  type: v.literal('recording'),
-  first: integerSchema,
-  total: integerSchema,
-  /** Two hex digits for each byte. */
-  bytes: v.pipe(
-    v.string(),
-    v.maxLength(2 * recordingChunkBytesMax),
-    v.regex(/^[0-9a-f]*$/),
-    v.check(({ length }) => length % 2 === 0, 'half a byte'),
-  ),
-});
-export type RecordingMessage =
-  | v.InferOutput<typeof recordingWantedSchema>
-  | v.InferOutput<typeof recordingSchema>;
 
 /** The bytes of a member's recordings that have arrived, still compressed and not yet validated. */
 export interface ReceivedRecordings {

@@ -3,13 +3,11 @@ import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { toJsonLine } from './gzip-lines.ts';
+import { recordingChunkBytesMax } from './messages.ts';
 import { Recording } from './recording.ts';
 import { deletesRun, type RecordingOrder } from './recording-order.ts';
 import type { RecordingEndReason, IncarnationHeader } from './saved-run-format.ts';
 import { TabRecordings, type RecordingSeat } from './tab-recordings.ts';
-
-/** Bytes in one chunk of a recording, as members send it to each other. */
-export const recordingChunkBytesMax = 131_072;
 
 /** A chunk of a member's compressed recordings. */
 export interface RecordingChunk {

@@ -27,6 +27,7 @@ import {
   type ClusterState,
 } from '#runtime/cluster/cluster-model.ts';
 import { sanitizeSeatUpdate } from '#runtime/cluster/sanitize-update.ts';
+import { seatStaleMs } from '#runtime/cluster/seat-tracker.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { replicaSettingsOf } from '#runtime/controls/actions.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
@@ -83,6 +84,8 @@ export class ClusterPresenter {
   readonly #flights = new InFlightMessages();
   #order: CausalOrderBuffer;
   #presses = 0;
+  /** When the last sign of life of each seat arrived. */
+  readonly #arrivedAt = new Map<ReplicaId, number>();
 
   constructor(epoch: Omit<EpochStart, 'type'>, options: PresenterOptions) {
     const { eventLog, name, isOurs, pointsMax, seesAcross } = options;
@@ -255,7 +258,16 @@ export class ClusterPresenter {
     const { genesis, membership } = this.state;
     const roster = { protocol: protocolNamed(genesis.protocol), members: membership.members };
     this.#order.receive(sanitizeSeatUpdate(update, roster), now);
+    if (this.#endsSilence(update, now)) return true;
     return !this.#order.waiting.every((one) => isRepeated(one, this.state));
+  }
+
+  /** Notes when `update` arrived. After a silence, even a repeated one changes the picture: its seat is no longer grey. */
+  #endsSilence({ type, from }: SeatUpdate, now: number): boolean {
+    if (type === 'faults') return false;
+    const silentMs = now - (this.#arrivedAt.get(from) ?? now);
+    this.#arrivedAt.set(from, now);
+    return silentMs > seatStaleMs;
   }
 
   #show({ update, heardAt }: ReceivedUpdate): void {

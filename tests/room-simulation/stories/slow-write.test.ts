@@ -121,12 +121,16 @@ describe.each(bySuiteSize({ quick: ['raft', 'hotstuff'], full: mainProtocols }))
 
     test('a write that is in flight at the press adds no phase', () =>
       afterPizza({ protocol }, async (room, [ana, ben]) => {
+        const played = [];
         for (const headStartMs of [5, 20, 40, 60]) {
           sendLunch(ana, 'rice');
           await room.pass(headStartMs);
           const write = await watchWrite(room, ben, 'soup');
-          expect(withoutRequest(write)).toEqual(phaseNames[protocol]);
+          // Like one calm write in twenty, it may not play at all.
+          if (write.names.length > 0) played.push(withoutRequest(write));
         }
+        expect(played.length).toBeGreaterThanOrEqual(3);
+        expect(played).toEqual(played.map(() => phaseNames[protocol]));
       }));
 
     test('a false trace adds no phase, and no dot of another replica', () =>

@@ -320,7 +320,7 @@ describe('a clock that a person has set', () => {
     (wild) => {
       const steps = [{ type: 'clock', at: 0, machine: 0, clock: { ...slow, ...wild } }];
       const read = parseScript(JSON.stringify({ ...idle('raft', 1, 'wifi'), steps }));
-      expect(read).toMatchObject({ ok: false, error: expect.stringContaining('steps.0.clock') });
+      expect(read).toMatchObject({ ok: false, error: expect.stringContaining('steps[0].clock') });
     },
   );
 });

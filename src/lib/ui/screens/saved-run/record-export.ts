@@ -15,10 +15,21 @@ import {
 import { HiddenTexts, shownNameOf, signsHiddenName } from './hidden-texts.ts';
 import { RecordAnonymizer } from './record-anonymizer.ts';
 
-/** Whether a tab has come late, if it sees `event` before any other steps. */
-function isAfterBeginning(event: ClusterEvent): boolean {
-  if (event.type === 'epoch') return event.genesis.epoch > 1;
-  return event.type === 'steps' && Boolean(event.batch.summary?.commitIndex);
+/** Whether a tab has come late, judged by its first epoch and the first steps of that epoch's seats. */
+class LateArrival {
+  isLate = false;
+  /** `null` once the first steps have come. A latecomer's own replica is no seat, and knows no commit yet. */
+  #seats: readonly MemberId[] | null = [];
+
+  add(event: ClusterEvent): void {
+    if (this.#seats && event.type === 'epoch') {
+      this.#seats = event.genesis.roster.map(({ id }) => id);
+      this.isLate ||= event.genesis.epoch > 1;
+    } else if (event.type === 'steps' && this.#seats?.includes(event.from)) {
+      this.#seats = null;
+      this.isLate ||= Boolean(event.batch.summary?.commitIndex);
+    }
+  }
 }
 
 export class RecordExport implements ExportedRecord {
@@ -49,15 +60,14 @@ export class RecordExport implements ExportedRecord {
     const anonymous = anonymizer && new RecordAnonymizer(anonymizer, this.#moderation);
     let lastAt: number | null = null;
     let isAfterGap = false;
-    let hasSteps = false;
+    const arrival = new LateArrival();
     for await (const part of this.#record.read()) {
       const lines: object[] = [];
       isAfterGap ||= part.isAfterGap;
       for (const { at, event } of part.events) {
-        const isLate = !hasSteps && isAfterBeginning(event);
-        hasSteps ||= event.type === 'steps';
+        arrival.add(event);
         if (isAfterGap && lastAt !== null) this.gaps.push([lastAt, at]);
-        if ((isAfterGap && lastAt === null) || isLate) this.omitted.add('beginning');
+        if ((isAfterGap && lastAt === null) || arrival.isLate) this.omitted.add('beginning');
         isAfterGap = false;
         lastAt = at;
         if (!this.#counts(event)) {

@@ -78,7 +78,9 @@ describe('a removed liar stays convicted, without name and words', () => {
         void room.facilitatorActions.changeCluster(plan);
         void room.facilitatorActions.allowClockStops(true);
         void room.facilitatorActions.keepWriting(false);
-        await expectOnScreens(room, room.people, (one) => viewOf(one).header.epoch, 2);
+        // A replica that has missed the first blocks ignores the edited proposal, and so proves nothing.
+        const heard = (one) => [viewOf(one).header.epoch, viewOf(one).header.alive];
+        await expectOnScreens(room, room.people, heard, [2, 4]);
         const liar = ben;
         await openDesk(room, liar);
         await stopAt(room, liar, 'out', kind);

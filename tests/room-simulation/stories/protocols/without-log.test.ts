@@ -147,7 +147,8 @@ if (isFullSize) {
         await expectOnScreens(room, [ana, ben, cleo], decisionsOn, ['soup']);
         expect((await verifyTranscript(room, ana)).convictions.join()).toMatch(/^\w+: Dan$/);
         const { incarnations } = await replayFile((await saveRun(room, ana)).file);
-        expect(incarnations.map(({ difference }) => difference)).toEqual([null, null, null, null]);
+        // Ben has a recording from before his reload too.
+        expect(incarnations.map(({ difference }) => difference)).toEqual(Array(5).fill(null));
       },
     ));
 }

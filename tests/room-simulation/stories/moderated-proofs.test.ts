@@ -78,7 +78,6 @@ describe('a removed liar stays convicted, without name and words', () => {
         void room.facilitatorActions.changeCluster(plan);
         void room.facilitatorActions.allowClockStops(true);
         void room.facilitatorActions.keepWriting(false);
-        // A replica that has missed the first blocks ignores the edited proposal, and so proves nothing.
         const heard = (one) => [viewOf(one).header.epoch, viewOf(one).header.alive];
         await expectOnScreens(room, room.people, heard, [2, 4]);
         const liar = ben;
@@ -87,7 +86,8 @@ describe('a removed liar stays convicted, without name and words', () => {
         if (write === 'own') sendCommand(liar, `put lunch = ${words[0]}`);
         else sendCommand(ana, 'put lunch = soup');
         const { id } = await waitForRow(room, liar, { kind, state: 'held' });
-        const [victim, ...original] = viewOf(liar).desk.peers;
+        // Under HotStuff, the last peer has made the parent block. A replica that lacks a block would ignore the edit.
+        const [victim, ...original] = viewOf(liar).desk.peers.toReversed();
         const changes = [{ type: 'word', path, value: words[1] }] as const;
         await sendEdit(room, liar, { id, changes, original, edited: [victim] });
         await room.pass(1_000);

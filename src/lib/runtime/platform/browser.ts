@@ -66,7 +66,10 @@ function openSocket(url: string, events: SocketEvents): Socket {
   // Errors need no handling, because a `close` event always follows.
   socket.onerror = () => undefined;
   return {
-    send: (message) => socket.send(message),
+    send(message) {
+      // A closing socket drops the message too, but Chromium also logs an error.
+      if (socket.readyState < WebSocket.CLOSING) socket.send(message);
+    },
     close() {
       socket.onmessage = socket.onclose = null;
       socket.close();

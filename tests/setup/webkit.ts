@@ -11,6 +11,8 @@ import { freePort } from './server-process.ts';
 export const missingWebKitPackages = missingPackages(['webkit', 'screen']);
 
 const phone = 'popup,width=390,height=844';
+/** A virtual screen has no GPU. Emulating one takes so much processor time that the replicas of a demo stall. */
+const withoutGpu = { WEBKIT_DISABLE_COMPOSITING_MODE: '1', WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1' };
 const pollMs = 100;
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, pollMs));
 
@@ -45,7 +47,7 @@ export class WebKitSession {
   static async open(url: string): Promise<WebKitSession> {
     const display = await openVirtualDisplay();
     const port = await freePort();
-    const options = { env: display.env, stdio: 'ignore' } as const;
+    const options = { env: { ...display.env, ...withoutGpu }, stdio: 'ignore' } as const;
     const driver = spawn(findProgram('webkit') ?? '', [`--port=${port}`], options);
     const address = `http://127.0.0.1:${port}`;
     while (!(await fetch(`${address}/status`).catch(() => null))) await pause();

@@ -218,6 +218,7 @@ function variantOutline(name: string, title: string, options: VariantOptions): H
     votersMin: 4,
     votersMax: limits.votersMax,
     quorum: byzantineQuorum,
+    timeouts: [timers.view],
     outageDelayTicks: (outage) => outageWaitTicks(outage, commitRule),
     turnsPerWrite: (enabled) => turnsPerWrite(enabled, commitRule),
     leadersInARow: (enabled) => leadersInARow(enabled, commitRule),

@@ -69,6 +69,8 @@ export const findingsIn = (summary: ReplicaSummary | null): AuditFindings =>
 
 export const ownRoomOutline: ProtocolOutline<OwnMessage, AuditedState, OwnNote> = {
   ...ownOutline,
+  // A file names its own timers, and the audit compares their lengths.
+  timeouts: 'all',
   detail: findingsSchema,
   summarize(state) {
     const { breach, missedDuty } = state;

@@ -63,6 +63,8 @@ export const raftOutline: BuiltInOutline<RaftMessage, RaftState, RaftNote> = {
   votersMin: 1,
   votersMax: limits.votersMax,
   quorum: majority,
+  timeouts: [timers.election, timers.leaderHeard, timers.checkQuorum, timers.transfer],
+  electionTimer: timers.election,
   switches: [],
   // Replicas crash but do not lie: one answer is enough.
   repliesNeeded: () => 1,

@@ -117,6 +117,7 @@ export const vrOutline: BuiltInOutline<VrMessage, VrState, VrNote> = {
   votersMin: 1,
   votersMax: limits.votersMax,
   quorum: majority,
+  timeouts: [timers.patience, timers.checkQuorum],
   outageDelayTicks: waitTicks,
   switches: [memoryOnlySwitch],
   repliesNeeded: () => 1,

@@ -62,6 +62,7 @@ export const zabOutline: BuiltInOutline<ZabMessage, ZabState, ZabNote> = {
   votersMin: 1,
   votersMax: limits.votersMax,
   quorum: majority,
+  timeouts: ['election', 'quorum'],
   switches: [],
   repliesNeeded: () => 1,
   readModes: () => readModes,

@@ -15,7 +15,7 @@ import type { OperatorRequest, Replica, Ticks } from './replica.ts';
 import type { MessageSummary, ReplicaSummary } from './display/summary.ts';
 import type { Switch } from './switches.ts';
 import type { Terms } from './display/terms.ts';
-import type { Timing, TimingModel } from './timing.ts';
+import type { TimerNames, Timing, TimingModel } from './timing.ts';
 
 /** What a new replica is created with. */
 export interface ReplicaContext {
@@ -89,6 +89,13 @@ export interface ProtocolOutline<M, S, N> {
   readonly isUnordered?: true;
   /** The protocol's assumptions about delays and clocks; `partially synchronous` by default. */
   readonly timing?: TimingModel;
+  /**
+   * The timers that wait for other replicas. A slow room may run them longer than the core asks, so safety must never
+   * need one to expire in time, as it needs a lease to. Absent: none.
+   */
+  readonly timeouts?: TimerNames;
+  /** The timer that starts the first election. A room lets it expire early on one seat. Absent: none is needed. */
+  readonly electionTimer?: string;
   /**
    * Version of the rules and the message format, part of the genesis. A core also continues the epochs of earlier
    * versions, from their disks, and judges their statements.

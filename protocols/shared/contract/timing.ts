@@ -40,6 +40,14 @@ export const profiles: Readonly<Record<ProfileName, Timing>> = {
   },
 };
 
+export type TimerNames = readonly string[] | 'all';
+
+/** How many times as long as its pace says a slow room lets the timeouts last: a whole number; `null`: they are fixed. */
+export type TimeoutStretch = number | null;
+
+/** Timeouts follow a stall or a round trip of up to this many ms. A longer one is a sleep or an outage. */
+export const delayMsMax = 8_000;
+
 /** After this long without a reset, in ms, an election timer shows that heartbeats are missing. */
 export const heartbeatsMissedMs = ({ heartbeatTicks }: Timing): number => 2 * heartbeatTicks;
 

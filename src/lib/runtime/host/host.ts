@@ -8,6 +8,7 @@
  * - Messages are signed before they leave, and before the replica receives its own. The disk writes in parallel.
  * - Messages of a replica to itself come before the inbox, and never use the network.
  * - After lost time (a closed lid, a pause) the core gets one `wake`, not a burst of timeouts (K13).
+ * - In a slow room the timeouts last longer than the core asks. The core does not know that.
  * - Only the timers follow the rate of the device's clock. Lost time and the trace are in true time (CK4).
  */
 import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
@@ -25,6 +26,11 @@ import {
   type CryptoResult,
   type CryptoJob,
 } from '#protocols/shared/contract/replica.ts';
+import {
+  delayMsMax,
+  type TimeoutStretch,
+  type TimerNames,
+} from '#protocols/shared/contract/timing.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { runCoreJob } from './crypto/key-jobs.ts';
@@ -37,7 +43,7 @@ import type { ReplicaOutbox } from './outbox.ts';
 import { MessageSigner } from './crypto/message-signer.ts';
 import type { MaybePromise, Signer } from './crypto/signer.ts';
 import type { ReceiptWriter } from './receipts.ts';
-import { Timers, type RunningTimer } from './timers.ts';
+import { isAmong, Timers, type RunningTimer } from './timers.ts';
 import type { TracedCause, TracedEffect } from './trace.ts';
 import { sendingStepAt } from './envelope-part.ts';
 
@@ -49,6 +55,8 @@ export interface ReplicaHostOptions {
   readonly incarnation: number;
   /** An alarm that is late by more than this means that the machine was suspended. */
   readonly stallTicks: Ticks;
+  /** The timers that {@link ReplicaHost.stretchTimeouts} lengthens; absent: none. */
+  readonly timeouts?: TimerNames;
   /** The key of `self`; `null` in a protocol whose replicas sign nothing. */
   readonly signer: Signer | null;
   /** Returns the signer of the Sybil identity with index `key`, from 0. Only lies use it. */
@@ -94,7 +102,7 @@ class Senders {
   }
 }
 
-/** With a slow clock, the host checks for lost time this many times within `stallTicks`. */
+/** With a slow clock, the host checks for lost time this many times within `stallTicks`. One such part is a short stall. */
 const checksPerStall = 4;
 
 export class ReplicaHost<M, S, N> {
@@ -115,6 +123,7 @@ export class ReplicaHost<M, S, N> {
   #running = false;
   #halted = false;
   #alarmAt: Ticks | null = null;
+  #stretch: TimeoutStretch = null;
 
   constructor(
     replica: Replica<M, S, N>,
@@ -211,6 +220,23 @@ export class ReplicaHost<M, S, N> {
     this.#run();
   }
 
+  /** Sets how long the timeouts last, including those that run. */
+  stretchTimeouts(stretch: TimeoutStretch): void {
+    const { timeouts = [] } = this.#options;
+    if (timeouts.length === 0) return;
+    this.#timers.scale(timeouts, (stretch ?? 1) / (this.#stretch ?? 1), this.#time.now());
+    this.#stretch = stretch;
+    this.#noticeStall();
+    this.#run();
+  }
+
+  /** Ends the timer `name` now, if it runs. The core gets an ordinary timeout. */
+  timeOut(name: string): void {
+    this.#noticeStall();
+    this.#timers.cutShort(name, this.#time.now());
+    this.#run();
+  }
+
   get runningTimers(): readonly RunningTimer[] {
     return this.#timers.running(this.#time.now());
   }
@@ -250,8 +276,20 @@ export class ReplicaHost<M, S, N> {
     // A sleep that is too short for a `wake`, or that began in a freeze, still uses up the lease. No other timer counts it:
     // if the wall clock was only set, a follower would end its promise too soon (K31).
     if (missed > 0) this.#timers.shorten(leaseTimer, missed, this.#time.now());
-    if (this.#time.noticeStall(this.#alarmAt, this.#options.stallTicks, missed))
+    if (this.#time.isStopped) return;
+    const { stallTicks, timeouts = [] } = this.#options;
+    const late = this.#time.lateTicks(this.#alarmAt);
+    const stretched = stallTicks * (this.#stretch ?? 1);
+    const lateMax = this.#stretch === null ? stallTicks : Math.max(stretched, delayMsMax);
+    // Missed ticks may come from a wall clock that was set, so they do not add to the lost time.
+    if (late > lateMax || missed > stallTicks) {
+      this.#time.lose(late);
       this.#alarmAt = null;
+    } else if (this.#stretch !== null && late > stretched / checksPerStall) {
+      // The device is slow. What the replica waits for may be queued in its own page, and so may a longer stretch.
+      this.#timers.postpone(timeouts, this.#time.now() + late);
+      this.#alarmAt = null;
+    }
   }
 
   /** Runs turns until there is no work left, or until the disk or the signer has to finish. */
@@ -378,7 +416,9 @@ export class ReplicaHost<M, S, N> {
       case 'setTimer': {
         const { timer, ticksMin, ticksMax } = effect;
         const drawn = timer === lieCheckTimer ? 0 : this.#environment.random();
-        const ticks = ticksMin + (drawn % (ticksMax - ticksMin + 1));
+        const stretch = this.#stretch ?? 1;
+        const factor = stretch > 1 && isAmong(timer, this.#options.timeouts) ? stretch : 1;
+        const ticks = factor * (ticksMin + (drawn % (ticksMax - ticksMin + 1)));
         this.#timers.set(timer, this.#time.now(), ticks);
         return { type: 'setTimer', timer, ticks };
       }

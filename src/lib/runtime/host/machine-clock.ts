@@ -51,17 +51,14 @@ export class MachineClock {
     this.#frozenAt = null;
   }
 
-  /**
-   * Detects a suspended machine: records lost time if `alarmAt` (machine time) is over `stallTicks` ago, or if the
-   * machine's clock has missed that much, and says so. `missedTicks` may come from a wall clock that was set, so they do
-   * not add to the lost time.
-   */
-  noticeStall(alarmAt: Ticks | null, stallTicks: Ticks, missedTicks: Ticks): boolean {
-    if (this.isStopped) return false;
-    const late = alarmAt === null ? 0 : Math.max(0, this.#machineNow() - alarmAt);
-    if (late <= stallTicks && missedTicks <= stallTicks) return false;
-    this.#lostTicks = Math.max(late, this.#lostTicks ?? 0);
-    return true;
+  /** How long ago `alarmAt` (machine time) was; 0 if it is still to come, or if the clock stands still. */
+  lateTicks(alarmAt: Ticks | null): Ticks {
+    return alarmAt === null || this.isStopped ? 0 : Math.max(0, this.#machineNow() - alarmAt);
+  }
+
+  /** Records that the machine was suspended for `ticks`, which `takeLost` reports once. */
+  lose(ticks: Ticks): void {
+    this.#lostTicks = Math.max(ticks, this.#lostTicks ?? 0);
   }
 
   get hasLost(): boolean {

@@ -5,6 +5,10 @@ import {
   type ClockRate,
 } from '#protocols/shared/contract/device-clock.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { TimerNames } from '#protocols/shared/contract/timing.ts';
+
+export const isAmong = (name: string, names: TimerNames = []): boolean =>
+  names === 'all' || names.includes(name);
 
 interface Timer {
   readonly name: string;
@@ -39,6 +43,28 @@ export class Timers {
       timer.dueAt = now + rescaleTicks(timer.dueAt - now, this.#rate, rate);
     }
     this.#rate = rate;
+  }
+
+  /**
+   * Multiplies the duration of the running timers in `names` by `ratio`. A longer one counts from its start, also if it
+   * is due. A shorter one keeps its progress, so that the timers of a cluster do not all expire at once.
+   */
+  scale(names: TimerNames, ratio: number, now: Ticks): void {
+    for (const timer of this.#timers) {
+      if (timer.dueAt === null || !isAmong(timer.name, names)) continue;
+      const ticks = Math.ceil(timer.ticks * ratio);
+      if (ratio > 1) timer.dueAt += ticks - timer.ticks;
+      else if (timer.dueAt > now) timer.dueAt = now + Math.ceil((timer.dueAt - now) * ratio);
+      timer.ticks = ticks;
+    }
+  }
+
+  /** Keeps the running timers in `names` from expiring before `at`. */
+  postpone(names: TimerNames, at: Ticks): void {
+    for (const timer of this.#timers) {
+      if (timer.dueAt !== null && isAmong(timer.name, names))
+        timer.dueAt = Math.max(timer.dueAt, at);
+    }
   }
 
   /**
@@ -90,6 +116,12 @@ export class Timers {
     if (!timer || timer.dueAt === null) return;
     timer.setAt -= timer.dueAt - now;
     timer.dueAt = now;
+  }
+
+  /** Makes a running timer due at `now`. Its trace shows the time that it has really run. */
+  cutShort(name: string, now: Ticks): void {
+    const timer = this.#named(name);
+    if (timer && timer.dueAt !== null) timer.dueAt = now;
   }
 
   /** Makes a running timer expire `ticks` sooner, but not before `now`. */

@@ -36,6 +36,7 @@ import { DeviceReporter, type DeviceReport } from './entry/device-report.ts';
 import { BaseStateStore } from './epoch/base-state-store.ts';
 import { EpochEndReports } from './epoch/epoch-end-reports.ts';
 import { type EpochEvent, EpochRun } from './epoch/epoch-run.ts';
+import { hastenFirstElection } from './epoch/first-election.ts';
 import { RoomFreeze } from './epoch/freeze.ts';
 import { genesisDigest, type Genesis } from './epoch/genesis.ts';
 import { Gossip } from './gossip/gossip.ts';
@@ -575,6 +576,7 @@ export class RoomSession implements RoomHandle {
     this.seatClaims.begin(run);
     this.linearizability = new LinearizabilityCheck(this.id, this, run, this.#options);
     this.forensics.begin(run);
+    hastenFirstElection(this, run);
     run.setTime(this.time);
     run.setDevice(this.controls.device);
     const { carried } = genesis;

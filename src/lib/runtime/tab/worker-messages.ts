@@ -25,7 +25,7 @@ import type { ClientId, MemberId, ReplicaId } from '#protocols/shared/contract/i
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
-import type { Timing } from '#protocols/shared/contract/timing.ts';
+import type { TimeoutStretch, Timing } from '#protocols/shared/contract/timing.ts';
 import {
   batchSummarySchema,
   type DeepReadonly,
@@ -81,6 +81,12 @@ interface DeviceChange {
 /** In a `stopped` room the clocks stand still, and messages travel. In a `frozen` one, messages wait too. */
 export type TimeMode = 'running' | 'stopped' | 'frozen';
 
+/** From now on the timeouts last this long. */
+interface StretchChange {
+  readonly type: 'stretch';
+  readonly stretch: TimeoutStretch;
+}
+
 export type ToReplicaWorker =
   | {
       readonly type: 'boot';
@@ -108,6 +114,9 @@ export type ToReplicaWorker =
   /** A direct connection to the client worker of the same tab. */
   | { readonly type: 'client'; readonly port: MessagePort }
   | { readonly type: 'pause' | 'wake' | 'stopRecording' }
+  /** A quorum of a new cluster runs, and this replica should not wait for its election timeout. */
+  | { readonly type: 'campaign' }
+  | StretchChange
   | { readonly type: 'time'; readonly time: TimeMode }
   /** A screen shows the message desk, or none does any longer. */
   | { readonly type: 'watchDesk'; readonly watch: DeskWatch | null }
@@ -327,6 +336,7 @@ export type ToClientWorker =
       readonly quorum: number;
     }
   | DeviceChange
+  | StretchChange
   /** The direct connection to the tab's own replica; `null` if it does not run. */
   | { readonly type: 'replica'; readonly port: MessagePort | null }
   | { readonly type: 'submit'; readonly id: number; readonly command: Command }

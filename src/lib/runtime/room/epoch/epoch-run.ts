@@ -5,6 +5,7 @@
 import type { ReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { TimeoutStretch } from '#protocols/shared/contract/timing.ts';
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
 import {
   faultlessDevice,
@@ -98,6 +99,7 @@ export class EpochRun {
   #time: TimeMode = 'running';
   #deskWatch: DeskWatch | null = null;
   #device = faultlessDevice;
+  #stretch: TimeoutStretch = null;
   #watched: readonly string[] = [];
 
   constructor(
@@ -174,6 +176,7 @@ export class EpochRun {
     this.machine.setTime(this.#time);
     this.machine.watchDesk(this.#deskWatch);
     this.machine.setDevice(this.#device);
+    this.machine.stretchTimeouts(this.#stretch);
     this.machine.watch(this.#watched);
     await this.restart();
   }
@@ -225,6 +228,14 @@ export class EpochRun {
     this.#device = device;
     this.machine?.setDevice(device);
     this.#client.setDevice(device);
+  }
+
+  /** Sets how long this tab's replica and client wait for others. */
+  stretchTimeouts(stretch: TimeoutStretch): void {
+    if (stretch === this.#stretch) return;
+    this.#stretch = stretch;
+    this.machine?.stretchTimeouts(stretch);
+    this.#client.stretchTimeouts(stretch);
   }
 
   /** Subscribes to the keys with these prefixes. If this tab has a replica, `watched` events report changes (WT1). */

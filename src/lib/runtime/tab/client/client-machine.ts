@@ -7,6 +7,7 @@ import {
   type MemberId,
   type ReplicaId,
 } from '#protocols/shared/contract/ids.ts';
+import type { TimeoutStretch } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { DeviceSettings } from '#runtime/controls/actions.ts';
 import type { HistoryPage } from './client-history.ts';
@@ -136,6 +137,10 @@ export class ClientMachine {
 
   setDevice(device: DeviceSettings): void {
     this.#post({ type: 'device', device });
+  }
+
+  stretchTimeouts(stretch: TimeoutStretch): void {
+    this.#post({ type: 'stretch', stretch });
   }
 
   /** Sends the unanswered commands again. */

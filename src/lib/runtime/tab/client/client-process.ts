@@ -64,6 +64,7 @@ export class ClientProcess {
   #timer: { readonly handle: TimerHandle; readonly dueAt: number } | null = null;
   #rate: ClockRate = 1;
   #offsetMs = 0;
+  #stretch = 1;
 
   constructor(platform: Platform, post: (message: FromClientWorker) => void) {
     const { clock } = platform;
@@ -106,6 +107,8 @@ export class ClientProcess {
       case 'device':
         this.#offsetMs = message.device.clock.offsetMs;
         return this.#setRate(message.device.clock.rate);
+      case 'stretch':
+        return this.#setStretch(message.stretch ?? 1);
       case 'freeze':
         this.#frozen = true;
         return this.#stopTimer();
@@ -130,6 +133,13 @@ export class ClientProcess {
     const timer = this.#timer;
     if (timer) this.#startTimer(rescaleTicks(timer.dueAt - this.#clock.now(), this.#rate, rate));
     this.#rate = rate;
+  }
+
+  /** The client waits as much longer as the replicas do. Otherwise its retries would add to the load of a slow room. */
+  #setStretch(stretch: number): void {
+    const timer = this.#timer;
+    if (timer) this.#startTimer(((timer.dueAt - this.#clock.now()) * stretch) / this.#stretch);
+    this.#stretch = stretch;
   }
 
   #startTimer(ms: number): void {
@@ -255,7 +265,7 @@ export class ClientProcess {
           break;
         case 'setTimer': {
           // Wait 1 to 1.5 times as long, at random, so that clients do not retry together.
-          const wait = effect.ticks * (1 + this.#platform.random() / 2);
+          const wait = this.#stretch * effect.ticks * (1 + this.#platform.random() / 2);
           if (!this.#frozen) this.#startTimer(realTimeTicks(wait, this.#rate));
           break;
         }

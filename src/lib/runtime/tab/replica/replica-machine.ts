@@ -4,6 +4,7 @@ import type { SlotDigest } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { workerSilenceMsMax, hungWorkerFailure } from '#protocols/shared/contract/sandbox.ts';
+import type { TimeoutStretch } from '#protocols/shared/contract/timing.ts';
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
 import type { TraceDetail } from '#runtime/host/trace-wire.ts';
 import { Watchdog } from '#runtime/budget/watchdog.ts';
@@ -69,6 +70,7 @@ export class ReplicaMachine {
   #time: TimeMode = 'running';
   #deskWatch: DeskWatch | null = null;
   #device = faultlessDevice;
+  #stretch: TimeoutStretch = null;
   #watched: readonly string[] = [];
   #reportsSteps = false;
   /** The current or last incarnation; 0 before the first start. */
@@ -144,6 +146,7 @@ export class ReplicaMachine {
       time: this.#time,
       device: this.#device,
     });
+    if (this.#stretch !== null) this.stretchTimeouts(this.#stretch);
     if (this.#deskWatch) this.watchDesk(this.#deskWatch);
     if (this.#behaviours.length > 0) this.behave(this.#behaviours);
     this.#become({ condition: 'starting' });
@@ -215,6 +218,17 @@ export class ReplicaMachine {
   setDevice(device: DeviceSettings): void {
     this.#device = device;
     this.#post({ type: 'device', device });
+  }
+
+  /** Sets how long the replica's timeouts last, now and at every later start. */
+  stretchTimeouts(stretch: TimeoutStretch): void {
+    this.#stretch = stretch;
+    this.#post({ type: 'stretch', stretch });
+  }
+
+  /** Lets the replica start the cluster's first election now. */
+  campaign(): void {
+    this.#post({ type: 'campaign' });
   }
 
   /** Watches the keys with these prefixes, also across restarts. The replica reports their values, then each change. */

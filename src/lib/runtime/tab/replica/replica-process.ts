@@ -240,6 +240,7 @@ export class ReplicaProcess {
       cluster: epoch.cluster,
       incarnation,
       stallTicks: epoch.timing.electionTicksMin,
+      timeouts: protocol.timeouts ?? [],
       signer,
       ...(signing && { sybilSigner: signing.sybilSigner, answer: signing.answer }),
       onStatement: listeners?.signed ?? null,
@@ -371,6 +372,10 @@ export class ReplicaProcess {
         running.recorder.device(message.device);
         running.storage.setFault(message.device.disk);
         return host.setClockRate(message.device.clock.rate);
+      case 'stretch':
+        return host.stretchTimeouts(message.stretch);
+      case 'campaign':
+        return this.#campaign(running);
       case 'pause':
         this.#receipts.hold('paused');
         return host.pause();
@@ -393,6 +398,14 @@ export class ReplicaProcess {
       default:
         return message satisfies never;
     }
+  }
+
+  /** Starts the cluster's first election, unless one has begun. */
+  #campaign({ protocol, core, host }: Running): void {
+    const { term, role } = protocol.summarize(core.state);
+    const isWaiting = term === 0 && role === 'follower' && !host.isPaused;
+    if (protocol.electionTimer && isWaiting && this.#time === 'running')
+      host.timeOut(protocol.electionTimer);
   }
 
   #setTime({ gate, host }: Running, time: TimeMode): void {

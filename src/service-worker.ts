@@ -3,6 +3,7 @@
  * stores only the files of a build, with their headers. Signaling and the server's other answers never pass through it.
  */
 import { momentQuery } from '#signaling/rules/moment-query.ts';
+import { untilCopyMayRun } from './lib/runtime/version/copy-pause.ts';
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
@@ -54,6 +55,7 @@ async function copyBuild(): Promise<void> {
   const waiting = build.files.map((file) => scope + file);
   const copyFiles = async (): Promise<void> => {
     for (let url = waiting.pop(); url; url = waiting.pop()) {
+      await untilCopyMayRun();
       const known = isImmutable(url) ? await copyOf(url) : undefined;
       await cache.put(url, known ?? (await download(url)));
     }

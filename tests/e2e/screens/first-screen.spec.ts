@@ -24,7 +24,7 @@ async function releaseBytesOf(files: readonly string[]): Promise<number> {
 }
 
 for (const [screen, url, allBytesMax] of [
-  ['the home page', '/', 610_000],
+  ['the home page', '/', 1_220_000],
   ['a scanned link', '/#/r/K7PQ2X', 753_000],
 ] as const) {
   test(

@@ -11,9 +11,11 @@
   /** The home page. Its one main button starts the demo. */
   interface Props {
     readonly demoActions: DemoActions;
+    /** Called when the page has loaded all that it shows. */
+    readonly onLoaded: () => void;
     readonly onFollow: (typed: string) => Promise<boolean>;
   }
-  const { demoActions, onFollow }: Props = $props();
+  const { demoActions, onLoaded, onFollow }: Props = $props();
 </script>
 
 <Page title="Consensus between browsers">
@@ -24,7 +26,7 @@
         <h1><span>Crash your replica.</span> <span>Cut it off.</span> <span>Make it lie.</span></h1>
       </hgroup>
       <div class="demos"><DemoButtons actions={demoActions} /></div>
-      <div class="cluster"><ClusterCard /></div>
+      <div class="cluster"><ClusterCard {onLoaded} /></div>
       <div class="claim"><PeerToPeerFigure /></div>
     </div>
   {/snippet}

@@ -9,6 +9,7 @@
   import { loadLessonTitle } from '#app/lesson-title.ts';
   import type { App } from '#app/shell/app.svelte.ts';
   import { setAppContext } from '#app/shell/app-context.ts';
+  import { timeOfflineCopy } from './offline-copy-timing.svelte.ts';
 
   /** Loads the app for all pages. Only the page that watches a room waits for the app before it is drawn. */
   const { children }: { children: Snippet } = $props();
@@ -20,6 +21,11 @@
     route === '/r/[code]' || route === '/watch/[code]';
 
   const isDemoStart = (route: string | null | undefined): boolean => route === '/tabs/[...ticket]';
+
+  timeOfflineCopy(
+    () => app,
+    () => isRoom(page.route.id) || isDemoStart(page.route.id),
+  );
 
   async function open(): Promise<App> {
     const { App } = await import('#app/shell/app.svelte.ts');

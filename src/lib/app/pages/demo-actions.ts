@@ -1,25 +1,35 @@
 /** The actions of the buttons that start a demo. The home page uses them, so the room's modules load lazily. */
-import { goto } from '$app/navigation';
-import { hiddenTabsSleep, type Demo, type DemoActions } from '#ui/screens/entry/demos.ts';
+import { goto, preloadCode } from '$app/navigation';
+import { demos, hiddenTabsSleep, type Demo, type DemoActions } from '#ui/screens/entry/demos.ts';
 import { lastUsedName } from '#ui/screens/entry/last-used-name.ts';
 import type { FileRooms } from '#features/own-code/ui/code/RoomButton.svelte';
 import type { AppContext } from '#app/shell/app-context.ts';
 import type { DemoPlan } from '#app/tabs/own-tabs.svelte.ts';
 import { openTab } from '#app/tabs/open-tab.ts';
 
-let isPrefetched = false;
+let roomModules: Promise<unknown> | null = null;
 /** Guards against a second press while the next page loads, which would open tabs that get no room. */
 let isLeaving = false;
 
 /** Loads all of a member's modules in parallel. Entering a room would otherwise load them one by one. */
 export function prefetchRoom(): void {
-  if (isPrefetched) return;
-  isPrefetched = true;
   // Failures are ignored here: entering the room reports a module that does not load.
-  void Promise.allSettled([
+  roomModules ??= Promise.allSettled([
     import('./EnterRoom.svelte'),
     import('#app/room/member-bundle.ts').then(({ platform }) => platform.fetchCode(['workers'])),
+    preloadCode('/tabs/[...ticket]'),
+    preloadCode('/r/[code]'),
   ]);
+}
+
+/** Fetches what a press on a demo needs: that of the first demo at once, and the rest until `signal` aborts. */
+export async function prefetchDemos({ ready }: AppContext, signal: AbortSignal): Promise<void> {
+  const protocols = demos.map(({ protocol }) => protocol);
+  const { platform } = await ready;
+  signal.throwIfAborted();
+  prefetchRoom();
+  await Promise.all([roomModules, platform.fetchCode(['workers', ...protocols.slice(0, 1)])]);
+  await platform.prefetchCode([...protocols, 'lessons'], signal);
 }
 
 /** Starts a demo. Only a button press does this, so that neither Back nor a link can start one. */

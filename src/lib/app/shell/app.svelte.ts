@@ -24,7 +24,6 @@ import {
   type RoomConnectionEvent,
   type RoomConnectionOptions,
 } from '#runtime/connection/room-connection.ts';
-import { skipOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { dropSeatOfTab, seatOfTab, setSeatOfTab } from '#runtime/tab/storage/seat-index.ts';
 import { parseFounderId, roomHash, type RoomLink } from '#ui/base/addresses/addresses.ts';
 import { isHallInvitation } from '#ui/base/addresses/invitation-params.ts';
@@ -459,7 +458,6 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
       case 'inHall':
         this.#home = { link: event.handle, place: { at: 'hall', handle: event.handle } };
         this.#show();
-        skipOfflineCopy();
         return this.#finishEntry(event.handle.code);
       case 'moved':
         // `#home` stays `null` for a newcomer who is redirected before it has entered either the hall or the room.

@@ -1,33 +1,54 @@
 /** The page's side of the service worker (`src/service-worker.ts`), which keeps a copy of Synod in the browser. */
+import { copyPauseLock, untilCopyMayRun } from './copy-pause.ts';
 import { buildVersion, siteVersion } from './version.ts';
 
-/** The delay before the offline copy is downloaded, so that the page loads its own files first. */
+/** How long nothing else must have waited before the copy begins. */
 const pauseMs = 2_000;
-/** A longer delay with jitter for rooms: a whole hall opens the link at once, and needs the Wi-Fi to join. */
-const hallPauseMs = { min: 15_000, spread: 30_000 };
 /** Chromium stops a service worker after 30 s without an event. */
 const keepAliveMs = 10_000;
+/** The version is in the URL, not in the script. A changed script would let the browser start a download at any time. */
+const script = `service-worker.js?${new URLSearchParams({ version: buildVersion })}`;
 
-let timer: ReturnType<typeof setTimeout> | undefined;
+let schedule: AbortController | null = null;
+/** Whether this page has asked a service worker for the copy. */
+let hasBegun = false;
 
-/** Schedules the download of this version's offline copy, if it is missing. It needs https and browser storage. */
-export function scheduleOfflineCopy(): void {
-  if (import.meta.env.DEV) return;
-  const isInHall = location.hash.startsWith('#/r/');
-  const pause = isInHall ? hallPauseMs.min + Math.random() * hallPauseMs.spread : pauseMs;
-  timer = setTimeout(() => void register().catch(() => undefined), pause);
+/**
+ * Downloads this version's offline copy, if it is missing, once no tab pauses it. It needs https and browser storage.
+ * Returns a function that cancels this, unless the download has begun.
+ */
+export function scheduleOfflineCopy(): () => void {
+  const own = (schedule = new AbortController());
+  if (!import.meta.env.DEV) registerWhenQuiet(own.signal).catch(() => undefined);
+  return () => own.abort();
 }
 
-/** Cancels the offline copy unless it has begun. Hundreds of downloads would saturate a hall's Wi-Fi. */
-export function skipOfflineCopy(): void {
-  clearTimeout(timer);
+/** Pauses the download, whichever tab has begun it. Returns a function that ends this pause. */
+export function pauseOfflineCopy(): () => void {
+  let resume = (): void => undefined;
+  const resumed = new Promise<void>((resolve) => (resume = resolve));
+  // Over plain http there are no locks, and there is no copy.
+  navigator.locks?.request(copyPauseLock, { mode: 'shared' }, () => resumed).catch(() => undefined);
+  return resume;
+}
+
+/** Like {@link pauseOfflineCopy}, but only if this page has begun the download. */
+export const pauseOwnOfflineCopy = (): (() => void) | undefined =>
+  hasBegun ? pauseOfflineCopy() : undefined;
+
+async function registerWhenQuiet(signal: AbortSignal): Promise<void> {
+  await untilCopyMayRun(signal);
+  await new Promise((resolve) => setTimeout(resolve, pauseMs));
+  await untilCopyMayRun(signal);
+  // A browser gives up an installation that was paused for long, so register again until the copy is complete.
+  if (!hasBegun || !navigator.serviceWorker.controller?.scriptURL.endsWith(script))
+    await register();
 }
 
 async function register(): Promise<void> {
   // Register only if the site still serves this version: an outdated tab must not disturb a newer offline copy.
   if (!navigator.serviceWorker || (await siteVersion()) !== 'same') return;
-  // The version is in the URL, not in the script. A changed script would let the browser start a download at any time.
-  const script = `service-worker.js?${new URLSearchParams({ version: buildVersion })}`;
+  hasBegun = true;
   const registration = await navigator.serviceWorker.register(script);
   registration.active?.postMessage(buildVersion);
   keepAliveUntilActive(registration);
@@ -46,7 +67,7 @@ export function keepAliveUntilActive(registration: ServiceWorkerRegistration): v
 
 /** Deletes the offline copy. Keeps it if the site is unreachable, because the page could not be reopened. Never rejects. */
 export async function forgetOfflineCopy(): Promise<void> {
-  skipOfflineCopy();
+  schedule?.abort();
   try {
     // Check the scope, so as not to remove the service worker of another site on this origin.
     const scope = new URL('.', location.href).href;

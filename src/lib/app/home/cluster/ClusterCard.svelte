@@ -3,13 +3,14 @@
   import { afterFirstPaint } from './after-first-paint.ts';
 
   /** The card around the demo cluster. Its size is fixed, so the layout does not shift when the cluster loads. */
+  const { onLoaded }: { readonly onLoaded: () => void } = $props();
   const loading = afterFirstPaint(async () => {
     const [{ default: RunningCluster }, { DemoCluster }] = await Promise.all([
       import('./RunningCluster.svelte'),
       import('./demo-cluster.ts'),
     ]);
     return { RunningCluster, cluster: await DemoCluster.open() };
-  });
+  }).finally(() => onLoaded());
 </script>
 
 <section class="surface" aria-label="A running cluster">

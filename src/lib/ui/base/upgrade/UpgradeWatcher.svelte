@@ -2,12 +2,10 @@
   import { onMount } from 'svelte';
   import { navigating, updated } from '$app/state';
   import { onMissingChunk } from '#runtime/version/missing-chunks.ts';
-  import { scheduleOfflineCopy } from '#runtime/version/offline-copy.ts';
   import { upgradeMonitor } from './upgrade-monitor.svelte.ts';
   import UpgradeNote from './UpgradeNote.svelte';
 
-  /** Runs on every page: maintains the offline cache, and tells the user when a reload is needed. */
-  onMount(scheduleOfflineCopy);
+  /** Runs on every page: tells the user when a reload is needed. */
   onMount(() => upgradeMonitor.watch());
 
   /** The page to which the tab was navigating when some code did not load. */

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
 import { writeKey } from '../helpers/actions.ts';
-import { waitForLeader } from '../helpers/screen.ts';
 import { inLobby, plainDevices } from '../helpers/story.ts';
 
 const protocols = bySuiteSize({ quick: ['raft'], full: ['raft', 'multipaxos', 'fastpaxos'] });
@@ -21,18 +20,3 @@ test.each(protocols)(
       { people: plainDevices(2), bots: 3 },
     ),
 );
-
-test('the first leader is not always the same seat', async () => {
-  const leaders = new Set();
-  for (let seed = 1; seed <= 20 && leaders.size < 2; seed++) {
-    await inLobby(
-      async (room) => {
-        await room.startEpoch({ protocol: 'raft', pace: 'wifi', switches: [] });
-        leaders.add((await waitForLeader(room, room.people)).name);
-      },
-      {},
-      seed,
-    );
-  }
-  expect(leaders.size).toBe(2);
-});

@@ -1,6 +1,6 @@
 /**
- * Saves a new cluster the wait for its first election timeout. The cluster's id picks one seat, whose timer ends as soon
- * as a quorum runs. If that seat is late, or its election fails, the other timers expire as usual.
+ * Saves a new cluster the wait for its first election timeout: the timer of the first seat ends as soon as a quorum runs.
+ * That is usually the facilitator's laptop. If it is late, or its election fails, the other timers expire as usual.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
@@ -9,9 +9,9 @@ import type { EpochRun } from './epoch-run.ts';
 
 /** Call it when the tab enters the epoch of `run`. */
 export function hastenFirstElection(session: RoomSession, run: EpochRun): void {
-  const { cluster, voters, protocol, switches } = run.setting;
+  const { voters, protocol, switches } = run.setting;
   const outline = protocolNamed(protocol);
-  const candidate = voters[parseInt(cluster.slice(0, 8), 16) % voters.length];
+  const [candidate] = voters;
   // In a lesson, the class watches the timers race.
   if (!outline.electionTimer || candidate !== session.id || session.roomConfig?.presenter) return;
   const running = new Set<MemberId>();

@@ -28,7 +28,7 @@ export interface PresenceTrackerOptions {
   readonly clock: Clock;
   readonly wantsSeat: boolean;
   readonly members: MemberDirectory;
-  readonly facilitatorPresence: Pick<FacilitatorPresence, 'onMessageFrom'>;
+  readonly facilitatorPresence: Pick<FacilitatorPresence, 'onMessageFrom' | 'onServerReport'>;
   readonly router: Pick<RoomRouter, 'send' | 'broadcast'>;
   readonly messenger: Pick<RoomMessenger, 'linked' | 'clusterMembers'>;
   readonly facilitators: () => readonly MemberId[];
@@ -128,7 +128,8 @@ export class PresenceTracker {
     id: MemberId,
     { name = '', present, isLinked }: { name?: string; present: boolean; isLinked: boolean },
   ): void {
-    const { members, changed } = this.#options;
+    const { members, facilitatorPresence, changed } = this.#options;
+    facilitatorPresence.onServerReport(id, { present });
     this.onlyLinked.set(id, isLinked && !present);
     if (members.note(id, { name, present: present || isLinked, isAtServer: present })) changed();
   }

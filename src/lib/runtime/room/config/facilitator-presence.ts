@@ -1,6 +1,6 @@
 /**
- * A failure detector for the facilitators. It trusts only this tab's links and the facilitators' own messages, so no
- * guest can fake their presence. Their absence gives nobody extra rights.
+ * A failure detector for the facilitators. It trusts only this tab's links, the facilitators' own messages and the
+ * server's list, so no guest can fake their presence. Their absence gives nobody extra rights.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { MeshTransport } from '#runtime/mesh/transport.ts';
@@ -30,6 +30,8 @@ export class FacilitatorPresence {
   readonly #receivedAt = new Map<MemberId, number>();
   /** Since when each facilitator has been present without interruption. */
   #hereSince = new Map<MemberId, number>();
+  /** The members whom the signaling server has announced, and from whom this tab has not heard since. */
+  readonly #awaited = new Set<MemberId>();
   #tickedAt: number;
   #goneSince: number | null = null;
 
@@ -43,9 +45,14 @@ export class FacilitatorPresence {
     return this.#goneSince === null ? null : this.#tickedAt - this.#goneSince;
   }
 
+  /** Whether the server lists a facilitator to whom this tab has no link yet. */
+  get isConnecting(): boolean {
+    return this.#options.facilitators().some((id) => this.#awaited.has(id));
+  }
+
   /** Whether all facilitators have been gone for {@link roomAbandonedAfterMs}. */
   get isAbandoned(): boolean {
-    return (this.goneMs ?? 0) >= roomAbandonedAfterMs;
+    return (this.goneMs ?? 0) >= roomAbandonedAfterMs && !this.isConnecting;
   }
 
   /** Whether this tab has a link to the facilitator, or has recently received a relayed message from it. */
@@ -70,6 +77,13 @@ export class FacilitatorPresence {
   onMessageFrom(author: MemberId): void {
     const { clock, facilitators } = this.#options;
     if (facilitators().includes(author)) this.#receivedAt.set(author, clock.now());
+    this.#awaited.delete(author);
+  }
+
+  /** Records that the signaling server lists `member`, or no longer. */
+  onServerReport(member: MemberId, { present }: { readonly present: boolean }): void {
+    if (present && !this.isHere(member)) this.#awaited.add(member);
+    else this.#awaited.delete(member);
   }
 
   /** Records that the link to `peer` is silent or closed. The ticks alone could miss a short outage. */
@@ -87,6 +101,7 @@ export class FacilitatorPresence {
     if (hasStoodStill) this.#hereSince.clear();
     const here = facilitators().filter((id) => this.isHere(id));
     this.#hereSince = new Map(here.map((id) => [id, this.#hereSince.get(id) ?? now]));
+    for (const id of here) this.#awaited.delete(id);
     if (here.length > 0) this.#goneSince = null;
     else if (this.#goneSince === null || countsAnew) this.#goneSince = now;
   }

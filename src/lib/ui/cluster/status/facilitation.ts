@@ -12,6 +12,8 @@ export interface FacilitatorAbsenceView {
   /** The names of the absent facilitators, as far as this tab knows them. */
   readonly names: readonly string[];
   readonly goneMs: number;
+  /** `connecting`: the server lists one, to whom this tab has no link yet. `silent`: only the device of one answers. */
+  readonly state: 'connecting' | 'silent' | 'gone';
   /** Whether the facilitators have been gone for so long that the room counts as abandoned, which ends a freeze. */
   readonly isAbandoned: boolean;
   /** Whether the absent facilitators hosted bots, and whether they left the room frozen. */
@@ -163,7 +165,11 @@ function absenceOf(session: ScreenSession): FacilitatorAbsenceView | null {
   if (goneMs === null || goneMs < shownAfterMs) return null;
   const names = facilitators.flatMap((id) => (moderation.names.has(id) ? memberNameTag(id) : []));
   const hadBots = roomConfig?.bots.some(({ tab }) => facilitators.includes(tab)) ?? false;
-  return { names, goneMs, isAbandoned, hadBots, hadFrozen: Boolean(roomConfig?.frozen) };
+  const isSilent = session.links
+    .all()
+    .some(({ peer, deviceAnswers }) => deviceAnswers && facilitators.includes(peer));
+  const state = facilitatorPresence.isConnecting ? 'connecting' : isSilent ? 'silent' : 'gone';
+  return { names, goneMs, state, isAbandoned, hadBots, hadFrozen: Boolean(roomConfig?.frozen) };
 }
 
 /** The facilitator to name on screen: the presenter or founder or, if that one is absent, another who is present. */

@@ -36,15 +36,18 @@ export function describeQuorumCounts({ voters, learners, alive, quorum }: Quorum
 
 /** Says how long the facilitators have been gone and, once the room is abandoned, what that means for it. */
 export function describeFacilitatorAbsence(
-  { names, goneMs, isAbandoned, hadBots, hadFrozen }: FacilitatorAbsenceView,
+  { names, goneMs, state, isAbandoned, hadBots, hadFrozen }: FacilitatorAbsenceView,
   { phase, group, alive, quorum }: Pick<RoomHeader, 'phase' | 'group' | 'alive' | 'quorum'>,
 ): string {
   const [runs, has] = names.length === 1 ? ['runs', 'has'] : ['run', 'have'];
   const role = group ? 'started this group' : `${runs} this room`;
+  const who = `${formatShortList(names, names.length)}, who ${role}`;
+  if (state === 'connecting')
+    return `Still connecting to ${names.length > 0 ? who : 'the others'}.`;
   const gone =
     names.length === 0
       ? `Nobody here runs this ${group ? 'group' : 'room'}.`
-      : `${formatShortList(names, names.length)}, who ${role}, ${has} been gone for ${formatElapsed(goneMs)}.`;
+      : `${who}, ${has} ${state === 'silent' ? 'not answered' : 'been gone'} for ${formatElapsed(goneMs)}.`;
   if (!isAbandoned) return gone;
   if (phase !== 'running') return `${gone} Nobody else can start it.`;
   return [

@@ -63,7 +63,7 @@ export const raftOutline: BuiltInOutline<RaftMessage, RaftState, RaftNote> = {
   votersMin: 1,
   votersMax: limits.votersMax,
   quorum: majority,
-  timeouts: [timers.election, timers.leaderHeard, timers.checkQuorum, timers.transfer],
+  timeouts: [timers.election, timers.checkQuorum, timers.transfer],
   electionTimer: timers.election,
   switches: [],
   // Replicas crash but do not lie: one answer is enough.

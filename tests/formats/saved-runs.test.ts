@@ -171,6 +171,17 @@ test('a run with acts of the message desk lists them, and its edit replays', asy
   expect(liars.map(({ head }) => head.name)).toEqual(['Ana']);
 });
 
+test('a run of a slow room says what was slow', async () => {
+  const { moments } = await playSavedRun(
+    await readRun('slow-room/raft.run.gz'),
+    null,
+    () => undefined,
+  );
+  expect(headlineOf(present(moments.at(-1)).picture).reason).toMatch(
+    /The network needs 2\.\d s for a round trip/,
+  );
+});
+
 test('a message is drawn as lost if its receiver’s recording goes on without it', async () => {
   const { moments } = (await open('0.6.0/workshop.html')).run;
   const { seats } = present(moments.at(-1)).picture;

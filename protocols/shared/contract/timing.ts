@@ -46,7 +46,18 @@ export type TimerNames = readonly string[] | 'all';
 export type TimeoutStretch = number | null;
 
 /** Timeouts follow a stall or a round trip of up to this many ms. A longer one is a sleep or an outage. */
-export const delayMsMax = 8_000;
+export const delayMsMax = 15_000;
+
+/** A stretched timeout lasts this many delays. A backup of PBFT waits for up to five messages in a row. */
+const delaysPerTimeout = 4;
+/** The shortest timeout is stretched to at most about this many ms, since a real crash costs up to twice that. */
+const stretchedMsMax = 40_000;
+
+/** How many times as long the timeouts must last if stalls or round trips take `delayMs`. */
+export function stretchFor(delayMs: number, { electionTicksMin }: Timing): number {
+  if (2 * delayMs <= electionTicksMin) return 1;
+  return Math.ceil(Math.min(delaysPerTimeout * delayMs, stretchedMsMax) / electionTicksMin);
+}
 
 /** After this long without a reset, in ms, an election timer shows that heartbeats are missing. */
 export const heartbeatsMissedMs = ({ heartbeatTicks }: Timing): number => 2 * heartbeatTicks;

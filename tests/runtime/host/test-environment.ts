@@ -53,6 +53,7 @@ export class TestHostEnvironment<M = string> implements HostEnvironment<M, strin
       cluster: 'c',
       incarnation: 1,
       stallTicks: 300,
+      timeouts: ['election'],
       signer,
       onStatement,
       turnEnded: null,

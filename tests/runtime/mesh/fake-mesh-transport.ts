@@ -56,6 +56,7 @@ export function upLinkStatus(peer: MemberId, incarnation = 1): LinkStatus {
     incarnation,
     roundTripMs: null,
     usualRoundTripMs: null,
+    waitedMs: 0,
     bufferedBytes: 0,
     connections: 1,
     since: null,

@@ -31,7 +31,7 @@ beforeEach(() => {
 function tickFor(ms: number): void {
   for (let passed = 0; passed < ms; passed += meshLimits.tickMs) {
     clock.advance(meshLimits.tickMs);
-    link.tick({ timing: 'on-time', heartbeatMs });
+    link.tick({ timing: 'on-time', size: 'small' });
     channel.drain();
   }
 }
@@ -103,7 +103,7 @@ describe('heartbeats', () => {
 
   test('a page that slept itself does not blame the others', () => {
     clock.oversleep(60_000);
-    link.tick({ timing: 'late', heartbeatMs });
+    link.tick({ timing: 'late', size: 'small' });
     expect(events).toEqual([]);
     tickFor(meshLimits.suspectAfterMs);
     expect(events).toEqual(['suspect']);
@@ -123,12 +123,23 @@ describe('heartbeats', () => {
       tickFor(heartbeatMs - meshLimits.tickMs);
       clock.advance(meshLimits.tickMs);
       channel.inbox.receive(new Uint8Array([3, second, 0, 0, 0]));
-      link.tick({ timing: 'on-time', heartbeatMs });
+      link.tick({ timing: 'on-time', size: 'small' });
       const asked = channel.sent.findLast((frame) => frame[0] === 3);
       if (asked) channel.inbox.receive(new Uint8Array([4, ...asked.subarray(1)]));
     }
     expect(channel.sent.filter((frame) => frame[0] === 4)).toHaveLength(12);
-    expect(channel.sent.filter((frame) => frame[0] === 3)).toHaveLength(2);
+    expect(channel.sent.filter((frame) => frame[0] === 3)).toHaveLength(
+      12_000 / meshLimits.roundTripEveryMs.small,
+    );
+  });
+
+  test('a round trip of many seconds is measured, and counts as a wait meanwhile', () => {
+    tickFor(heartbeatMs);
+    const [asked] = channel.sent;
+    tickFor(6_000);
+    expect([link.roundTripMs, link.waitedMs]).toEqual([null, 6_000]);
+    channel.inbox.receive(new Uint8Array([4, ...asked.subarray(1)]));
+    expect([link.roundTripMs, link.waitedMs]).toEqual([6_000, 0]);
   });
 
   test('a new link sends no ping for a second', () => {

@@ -30,7 +30,7 @@ beforeEach(() => {
 function tickFor(ms: number): void {
   for (let passed = 0; passed < ms; passed += meshLimits.tickMs) {
     clock.advance(meshLimits.tickMs);
-    link.tick({ timing: 'on-time', heartbeatMs });
+    link.tick({ timing: 'on-time', size: 'small' });
     channel.drain();
   }
 }
@@ -64,7 +64,7 @@ describe('a silent link', () => {
       channel.answers++;
     }
     expect(link.deviceAnswers).toBe(true);
-    link.tick({ timing: 'late', heartbeatMs });
+    link.tick({ timing: 'late', size: 'small' });
     expect(link.deviceAnswers).toBe(true);
   });
 

@@ -19,6 +19,7 @@ import {
   emptyFaultDeclaration,
   type FaultDeclaration,
   type MachineReport,
+  type DelayReport,
   type TabLagReport,
 } from '#runtime/room/messages.ts';
 import { reportIntervalMs } from '#runtime/room/status-reports.ts';
@@ -70,6 +71,7 @@ export interface SeatState extends ObservedReplica {
   readonly isOngoing: boolean;
   /** The latest lag report of the seat's tab. */
   readonly lag: TabLagReport | null;
+  readonly delay: DelayReport | null;
   /** The number of messages queued for this replica while the room is frozen. */
   readonly waiting: number;
   /** When the last update arrived; `null` if none has. */
@@ -97,6 +99,7 @@ const unreported: Omit<SeatState, 'declaration' | 'tab'> = {
   isSummaryCurrent: false,
   isOngoing: false,
   lag: null,
+  delay: null,
   waiting: 0,
   held: 0,
   heardAt: null,
@@ -179,11 +182,11 @@ export class SeatTracker {
   applyReport(report: MachineReport, now: number): void {
     if (report.incarnation < this.#incarnation) return;
     if (report.incarnation > this.#incarnation) this.#begin(report.incarnation);
-    const { condition, lag, waiting = 0, held = 0, unstored = null } = report;
+    const { condition, lag, delay = null, waiting = 0, held = 0, unstored = null } = report;
     const { timer, settings } = this.state;
     const before = settings.clock.rate;
     const reported = { condition, lag, waiting, unstored, settings: replicaSettingsOf(report) };
-    this.update({ ...reported, held, heardAt: now });
+    this.update({ ...reported, delay, held, heardAt: now });
     if (before === report.clock.rate) return;
     this.#rateChange = { at: now, before };
     this.update({ timer: timer && this.#rescaled(timer) });

@@ -7,7 +7,7 @@ import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.
 import { type ReplicaSettings, noReplicaSettings } from '#runtime/controls/actions.ts';
 import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import type { TabLagReport } from '#runtime/room/messages.ts';
+import type { DelayReport, TabLagReport } from '#runtime/room/messages.ts';
 import { type ClaimSource, trustedClaimSource } from '#runtime/room/corroboration.ts';
 import type { Membership } from '#runtime/room/membership.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
@@ -73,6 +73,8 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
   readonly slow: SeatSlowness | null;
   /** The latest lag report of the seat's tab; `null` if none has arrived, or several replicas share the tab. */
   readonly lag: TabLagReport | null;
+  /** Set while the seat reports that it has stretched its timeouts. */
+  readonly delay?: SeatDelay;
   readonly summary: ReplicaSummary | null;
   /** Whether `summary` is `null` because a saved run lacks it. */
   readonly isUnrecorded?: boolean;
@@ -86,6 +88,11 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
   readonly held?: number;
   /** Set while its desk stops all clocks. */
   readonly stopsClocks?: true;
+}
+
+export interface SeatDelay extends DelayReport {
+  /** How many times as long the timeouts are. */
+  readonly stretch: number;
 }
 
 export type SeatViewInput = Pick<SeatView, 'id' | 'name' | 'index' | 'condition' | 'summary'> &

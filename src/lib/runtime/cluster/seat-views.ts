@@ -1,6 +1,6 @@
 /** The seats of a cluster at one moment, from its state. */
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { heartbeatsMissedMs } from '#protocols/shared/contract/timing.ts';
+import { heartbeatsMissedMs, stretchFor } from '#protocols/shared/contract/timing.ts';
 import { linkFaultAfter, type LinkFault } from '#runtime/controls/link-fault.ts';
 import { otherPartitionSide } from '#runtime/room/config/room-config.ts';
 import { claimSourceIn, seatIn, type ClusterState } from './cluster-model.ts';
@@ -27,10 +27,10 @@ export function seatViewsOf(
 ): readonly SeatView[] {
   return ids.map((id, index) => {
     const seat = seatIn(cluster, id);
-    const { summary, declaration, tab, lag, heardAt } = seat;
+    const { summary, declaration, tab, lag, delay, heardAt } = seat;
     const isFirstHand = seat.isObserved || seat.isOngoing || id === cluster.self;
     const heardAgoMs = isFirstHand ? 0 : heardAt === null ? null : now - heardAt;
-    const isSilent = heardAgoMs === null || heardAgoMs > seatStaleMs;
+    const isSilent = heardAgoMs === null || heardAgoMs > seatStaleMs + (delay?.ms ?? 0);
     const condition = conditionOf(cluster, id);
     const isOverdue = condition === 'unknown' && now - cluster.beganAt > firstReportMsMax;
     // Ignore a removed seat's declared lies, because a tab that joined after the removal cannot know them.
@@ -56,6 +56,8 @@ export function seatViewsOf(
       silence: seat.silence,
       slow: seatSlownessOf({ lag, stale: isSilent, heardAgoMs, link: tab }),
       lag,
+      ...(delay &&
+        !isSilent && { delay: { ...delay, stretch: stretchFor(delay.ms, cluster.timing) } }),
       summary,
       ...(isUnrecorded && { isUnrecorded }),
       timer: visibleTimerOf(seat, cluster),
@@ -69,9 +71,11 @@ export function seatViewsOf(
   });
 }
 
+export const ownBotText = 'a bot in your tab';
+
 /** Says where a bot runs. */
 export const describeBotHost = (host: MemberId, { self, name }: Viewer): string =>
-  host === self ? 'a bot in your tab' : `a bot in ${name(host)}’s tab`;
+  host === self ? ownBotText : `a bot in ${name(host)}’s tab`;
 
 /**
  * A seat's declared link faults, plus the partition's cuts. An absent tab's last declaration may describe an earlier

@@ -20,7 +20,7 @@ const settleMs = 2_000;
 
 interface Healing {
   readonly settledAt: number;
-  /** The time for which the tab has been awake since the healing, in ms. */
+  /** The time for which the tab has been awake since the healing, in ms. It passes more slowly in a slow group. */
   awakeMs: number;
   hasRecovered: boolean;
   hasSeenHarm: boolean;
@@ -83,9 +83,10 @@ export class GroupHealer {
   tick(ms: number): void {
     const healing = this.#healing;
     const { observer } = this.#reporter;
-    const { run, clock } = this.#handle.session;
+    const { run, clock, stretcher } = this.#handle.session;
     if (!healing) return;
-    healing.awakeMs += ms;
+    // A slow group needs longer for a commit, and a new group would be as slow.
+    healing.awakeMs += ms / stretcher.factor;
     healing.hasSeenHarm ||= Boolean(observer?.harm) && !healing.hasNewLie;
     if (healing.awakeMs < settleMs) return;
     healing.hasRecovered ||= observer !== null && this.#worksSince(healing.settledAt, observer);

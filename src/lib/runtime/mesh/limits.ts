@@ -56,7 +56,9 @@ export const meshLimits = {
   /** The heartbeat interval of an idle link, in a small room and in a large one. */
   heartbeatMs: { small: 1_000, large: 2_000 },
   /** The round trip is measured at least this often, even if other frames are sent. */
-  roundTripEveryMs: 10_000,
+  roundTripEveryMs: { small: 2_000, large: 10_000 },
+  /** After a longer round trip, the link is measured as often as in a small room. The timeouts depend on it. */
+  slowRoundTripMs: 500,
   /** A link is `suspect` after this silence: three heartbeats of a small room or one of a large, plus slack for Wi-Fi. */
   suspectAfterMs: 3_500,
   /** A link is closed after this silence. ICE notices a dead network after 8 to 18 s, but never a stalled tab. */

@@ -51,8 +51,8 @@ interface Move {
 export interface LinkTick {
   /** Whether this page itself has run on time since the last check. */
   readonly timing: 'on-time' | 'late';
-  /** The current heartbeat interval: one of {@link meshLimits.heartbeatMs}. */
-  readonly heartbeatMs: number;
+  /** The size of the room, on which the intervals of heartbeats and measurements depend. */
+  readonly size: 'small' | 'large';
 }
 
 export class PeerLink {
@@ -68,6 +68,7 @@ export class PeerLink {
   #stalledAt = Infinity;
   readonly #roundTrip: RoundTripMeter;
   readonly #liveness: LivenessProbe;
+  #heartbeatMs: number = meshLimits.heartbeatMs.large;
   #oversized = 0;
   receivedFrames = 0;
   badFrames = 0;
@@ -145,6 +146,12 @@ export class PeerLink {
     return this.#roundTrip.usualMs;
   }
 
+  get waitedMs(): number {
+    // The peer's own tick may send a heartbeat that much late.
+    const overdueMs = this.silentMs - this.#heartbeatMs - meshLimits.tickMs;
+    return Math.max(this.#roundTrip.pingAgeMs, overdueMs);
+  }
+
   get bufferedBytes(): number {
     return this.#outbox.bufferedBytes;
   }
@@ -202,7 +209,7 @@ export class PeerLink {
   }
 
   /** Checks for silence and sends heartbeats. Call it every {@link meshLimits.tickMs}. */
-  tick({ timing, heartbeatMs }: LinkTick): void {
+  tick({ timing, size }: LinkTick): void {
     if (this.#state === 'ended') return;
     const now = this.clock.now();
     // This page slept, so do not blame the peer for the silence: its frames may still be queued.
@@ -223,10 +230,11 @@ export class PeerLink {
       this.#stalledAt = now + meshLimits.stalledAfterMs;
       this.events.stalled();
     }
-    const quiet = now - this.#sentAt >= heartbeatMs;
+    this.#heartbeatMs = meshLimits.heartbeatMs[size];
+    const quiet = now - this.#sentAt >= this.#heartbeatMs;
     // The timeouts of the next epoch depend on the links that may be long, so those are measured at once.
     const isUrgent = mayBeFar(this.path) && this.#roundTrip.needsSample;
-    if (quiet || isUrgent || this.#roundTrip.due) this.ping();
+    if (quiet || isUrgent || this.#roundTrip.isDue(size)) this.ping();
     this.#outbox.pump();
   }
 

@@ -187,11 +187,8 @@ export class Mesh implements MeshTransport {
     const tick = (): void => {
       if (this.#left) return;
       const timing = clock.now() - due > meshLimits.ownLagMs ? 'late' : 'on-time';
-      const { heartbeatMs } = meshLimits;
       const size = this.#peers.size < limits.smallRoomMax ? 'small' : 'large';
-      for (const peer of this.#peers.values()) {
-        peer.tick({ timing, heartbeatMs: heartbeatMs[size] });
-      }
+      for (const peer of this.#peers.values()) peer.tick({ timing, size });
       this.#tickLater();
     };
     clock.setTimeout(tick, meshLimits.tickMs, periodicCheckSlackMs);

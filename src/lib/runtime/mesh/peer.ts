@@ -205,6 +205,7 @@ export class MeshPeer {
       deviceAnswers: link?.deviceAnswers ?? false,
       roundTripMs: link?.roundTripMs ?? null,
       usualRoundTripMs: link?.usualRoundTripMs ?? null,
+      waitedMs: link?.waitedMs ?? 0,
       bufferedBytes: link?.bufferedBytes ?? 0,
       sentFrames: past.sentFrames + (link?.sentFrames ?? 0),
       receivedFrames: past.receivedFrames + (link?.receivedFrames ?? 0),

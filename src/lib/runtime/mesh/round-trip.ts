@@ -9,13 +9,13 @@ export class RoundTripMeter {
   #asked = 0;
   /** The newest ping that was answered. */
   #answered = 0;
+  /** When the link was made, or last measured. */
   #measuredAt: number;
   /** The latest round-trip times, the newest last. */
   #samples: readonly number[] = [];
 
   constructor(private readonly clock: Clock) {
-    // Wait with the first measurement: when a room starts, its links have more important things to send.
-    this.#measuredAt = clock.now() - meshLimits.roundTripEveryMs + meshLimits.heartbeatMs.small;
+    this.#measuredAt = clock.now();
   }
 
   /** The latest round-trip time; `null` before the first answer. */
@@ -33,10 +33,19 @@ export class RoundTripMeter {
     return this.usualMs === null && !this.#isMeasuring;
   }
 
-  /** Whether it is time to measure again. */
-  get due(): boolean {
-    const age = this.clock.now() - this.#measuredAt;
-    return age >= meshLimits.roundTripEveryMs && !this.#isMeasuring;
+  /** How long the timed ping has waited for its pong; 0 if there is none. */
+  get pingAgeMs(): number {
+    return this.#ping ? this.clock.now() - this.#ping.at : 0;
+  }
+
+  /** Whether it is time to measure again, in a room of this size. */
+  isDue(size: 'small' | 'large'): boolean {
+    const { roundTripEveryMs, heartbeatMs, slowRoundTripMs } = meshLimits;
+    const { ms } = this;
+    // The first measurement waits too: when a room starts, its links have more important things to send.
+    const everyMs =
+      ms === null ? heartbeatMs.small : roundTripEveryMs[ms > slowRoundTripMs ? 'small' : size];
+    return this.clock.now() - this.#measuredAt >= everyMs && !this.#isMeasuring;
   }
 
   /** Notes that a ping is sent. Returns its number. */
@@ -53,6 +62,8 @@ export class RoundTripMeter {
   /** Records a pong. It updates the round-trip time only if it answers the ping that is being timed. */
   answer(id: number): void {
     this.#answered = Math.max(this.#answered, id);
+    // Pongs come in order, so the timed one is lost.
+    if (this.#ping && this.#ping.id < id && id <= this.#asked) this.#ping = null;
     if (this.#ping?.id !== id) return;
     this.#measuredAt = this.clock.now();
     this.#samples = [...this.#samples, this.#measuredAt - this.#ping.at].slice(-samplesMax);
@@ -61,6 +72,6 @@ export class RoundTripMeter {
 
   /** Whether a timed ping still awaits its pong. Later heartbeats must not restart that measurement. */
   get #isMeasuring(): boolean {
-    return this.#ping !== null && this.clock.now() - this.#ping.at <= meshLimits.suspectAfterMs;
+    return this.#ping !== null && this.pingAgeMs <= meshLimits.downAfterMs;
   }
 }

@@ -88,6 +88,8 @@ export interface LinkStatus {
   readonly roundTripMs: number | null;
   /** The shortest of the last few round trips; `null` before the second measurement. */
   readonly usualRoundTripMs: number | null;
+  /** How long this page has waited for a pong or for a heartbeat that is due, in ms; 0 if it waits for none. */
+  readonly waitedMs: number;
   /** Bytes queued here and in the channel. */
   readonly bufferedBytes: number;
   readonly sentFrames: number;

@@ -9,6 +9,7 @@ import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import type { Activity, TaggedMessage } from './activity.ts';
 import type { RoomConfig } from './config/room-config.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
+import type { TimeoutStretcher } from './epoch/timeout-stretcher.ts';
 import type { MemberDirectory } from './member-directory.ts';
 import type { MemberReplicaControls } from './member-replica-controls.ts';
 import type { ActivityChannel } from './router.ts';
@@ -46,6 +47,8 @@ export interface RoomHandle {
   readonly roomConfig: RoomConfig | null;
   /** Whether the clocks of all replicas stand still, by a facilitator's order or for a message desk. */
   readonly isFrozen: boolean;
+  /** How slow the room is for this member. Deadlines that wait for other members should allow for it. */
+  readonly stretcher: Pick<TimeoutStretcher, 'factor' | 'delayMs'>;
   /** The running epoch; `null` before the first one. */
   readonly run: EpochHandle | null;
   /** Whether this member's replica runs, is paused or has crashed; `null` without a replica. */

@@ -1,5 +1,6 @@
 /** Messages between the pages of a room over their links, besides consensus. Each has a row in guard/message-table.ts. */
 import * as v from 'valibot';
+import { delayMsMax } from '#protocols/shared/contract/timing.ts';
 import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
@@ -233,6 +234,14 @@ const lagReportSchema = v.strictObject({
 });
 export type TabLagReport = v.InferOutput<typeof lagReportSchema>;
 
+const delayReportSchema = v.strictObject({
+  /** Whether the member's own device stalls, or a quorum of the others answers late. */
+  cause: v.picklist(['device', 'links']),
+  /** The longest recent stall or round trip. */
+  ms: v.pipe(integerSchema, v.maxValue(delayMsMax)),
+});
+export type DelayReport = v.InferOutput<typeof delayReportSchema>;
+
 /** A page's report about its replica's machine. It is sent with the trace, and the same faults cut it. */
 export const machineReportSchema = v.strictObject({
   type: v.literal('machine'),
@@ -243,6 +252,8 @@ export const machineReportSchema = v.strictObject({
   faults: faultsSchema,
   /** How smoothly the tab runs; `null` if several replicas share one page. */
   lag: v.nullable(lagReportSchema),
+  /** The delay for which the replica's timeouts are stretched. Present while they are. */
+  delay: v.exactOptional(delayReportSchema),
   /** The number of messages that wait for the replica. It is reported only while the room is frozen. */
   waiting: v.optional(integerSchema),
   /** The number of messages that its desk holds. Present while there are any. */

@@ -39,6 +39,7 @@ import { type EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import { hastenFirstElection } from './epoch/first-election.ts';
 import { RoomFreeze } from './epoch/freeze.ts';
 import { genesisDigest, type Genesis } from './epoch/genesis.ts';
+import { TimeoutStretcher } from './epoch/timeout-stretcher.ts';
 import { Gossip } from './gossip/gossip.ts';
 import { RoomFiles } from './files/room-files.ts';
 import {
@@ -134,6 +135,7 @@ export class RoomSession implements RoomHandle {
   readonly files: RoomFiles;
   readonly freeze: RoomFreeze;
   readonly clockStop: ClockStop;
+  readonly stretcher: TimeoutStretcher;
   readonly desk: RoomDesk;
   readonly writer: RoomWriter;
   readonly orderSender: OrderSender;
@@ -215,6 +217,7 @@ export class RoomSession implements RoomHandle {
     });
     this.freeze = new RoomFreeze(clock, this.#timeChanged);
     this.clockStop = new ClockStop(this, { isGroup: !!options.group, changed: this.#timeChanged });
+    this.stretcher = new TimeoutStretcher(this, { isGroup: !!options.group });
     this.desk = new RoomDesk(this, emit);
     this.writer = new RoomWriter(this, this.#changed);
     this.orderSender = new OrderSender(this);
@@ -555,6 +558,7 @@ export class RoomSession implements RoomHandle {
     this.controls.followHeals(roomConfig.heals);
     if (roomConfig.genesis) this.#enter(roomConfig.genesis.genesis);
     if (!roomConfig.lies) this.controls.stopLying();
+    this.stretcher.update();
     this.freeze.apply(roomConfig);
     this.clockStop.update();
     this.pairing.followFacilitators();
@@ -666,6 +670,7 @@ export class RoomSession implements RoomHandle {
   #reportLater(): void {
     if (this.#left) return;
     const members = this.relays.messenger.linked().length + 1;
+    this.stretcher.update();
     this.reporter.tick(members);
     this.facilitatorPresence.tick();
     this.invitations.tick();

@@ -161,10 +161,11 @@ export class StatusReporter {
   }
 
   #currentReport(): MachineReport | null {
-    const { run, machine, mesh, controls, lag } = this.#session;
+    const { run, machine, mesh, controls, lag, stretcher } = this.#session;
     if (!run?.machine || !machine) return null;
     const settings = { ...controls.settings, faults: declaredFaults(run, mesh) };
-    return buildMachineReport(run, machine, settings, lag());
+    const delay = stretcher.report;
+    return { ...buildMachineReport(run, machine, settings, lag()), ...(delay && { delay }) };
   }
 
   /** The last batch of this epoch without its steps, which a new screen must not show as if they had just happened. */

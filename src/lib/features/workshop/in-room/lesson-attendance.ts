@@ -142,7 +142,7 @@ export class LessonAttendance {
       areVotersKnown: this.isSettled,
       isKnown: (id) => hall.mayVote(id) || room.members.get(id) !== undefined,
       present: this.#present.map(({ id }) => id),
-      overdue: cast.filter((id) => (this.#silent.get(id) ?? 0) >= overdueMs),
+      overdue: cast.filter((id) => this.#isSilentFor(id, overdueMs)),
     };
   }
 
@@ -160,8 +160,11 @@ export class LessonAttendance {
   }
 
   get #present() {
-    return this.#handle.room.members
-      .present()
-      .filter(({ id }) => (this.#silent.get(id) ?? 0) < silentMs);
+    return this.#handle.room.members.present().filter(({ id }) => !this.#isSilentFor(id, silentMs));
+  }
+
+  /** In a slow room a report takes longer: its sender may stall, and so may this tab. */
+  #isSilentFor(id: MemberId, ms: number): boolean {
+    return (this.#silent.get(id) ?? 0) >= ms + 2 * this.#handle.room.stretcher.delayMs;
   }
 }

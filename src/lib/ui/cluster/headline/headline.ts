@@ -10,6 +10,7 @@ import {
   describeFreeze,
 } from '#ui/cluster/status/status-text.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
+import { describeSlowRoom } from '../status/slow-room.ts';
 import { calmLine } from './calm-line.ts';
 import { type ClusterClaims, type ClusterPicture } from './claims.ts';
 import {
@@ -194,7 +195,7 @@ function withoutLastSentence({ picture, room }: Situation, text: string): string
 
 /**
  * Says what still holds while the headline has another topic: a standstill, who has left, what hinders a commit or a
- * lie, harm, and the way back.
+ * lie, harm, the way back, and what is slow.
  */
 function reminderOf(situation: Situation, line: HeadlineLine): string {
   const { topic } = line;
@@ -214,6 +215,7 @@ function reminderOf(situation: Situation, line: HeadlineLine): string {
     topic !== 'harm' && differing && `The ${differing} differ.`,
     topic !== 'conviction' && claims.convicted.length > 0 && `${convictedClause(situation)}.`,
     newClusterSentence(situation, topic) || (!hasWarned && dependenceSentence(situation)),
+    topic !== 'harm' && describeSlowRoom(picture.seats),
   );
 }
 

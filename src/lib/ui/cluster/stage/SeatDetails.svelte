@@ -69,6 +69,10 @@
       <dt>Tab</dt>
       <dd><Text value={describeTabLag(seat.lag)} /></dd>
     {/if}
+    {#if seat.delay}
+      <dt>Timeouts</dt>
+      <dd><Text value="{seat.delay.stretch} times as long as usual" /></dd>
+    {/if}
     {#if seat.link !== null}
       <dt>Link from here</dt>
       <dd class="tone-{linkTones[seat.link.state]}"><Text value={describeLink(seat.link)} /></dd>

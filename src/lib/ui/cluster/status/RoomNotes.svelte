@@ -22,7 +22,7 @@
     readonly actions: RoomMoveActions & {
       changeCluster(change: Pick<GoneBotsView, 'state'>): unknown;
     };
-    /** Whether the screen has a headline, which already reports freezes and cluster changes. */
+    /** Whether the screen has a headline, which already reports freezes, cluster changes and slowness. */
     readonly hasHeadline?: boolean;
     /** Whether this is a wall, which announces a freeze or a cluster change without the explanation. */
     readonly isWall?: boolean;
@@ -85,6 +85,11 @@
     <Icon name="snow" size={18} /><span class="number">
       <Text value="{freeze.title} {isWall ? '' : freeze.reason}" />
     </span>
+  </p>
+{/if}
+{#if header.slowness !== '' && !hasHeadline}
+  <p class="note row wrap">
+    <Icon name="clock" size={18} /><span class="number"><Text value={header.slowness} /></span>
   </p>
 {/if}
 {#if header.signaling.text !== '' && !header.signaling.isOnlyForInvitation}

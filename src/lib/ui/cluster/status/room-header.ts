@@ -16,6 +16,7 @@ import { isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';
 import type { SignalingView } from './signaling-view.ts';
+import { describeSlowRoom } from './slow-room.ts';
 import { quorumCountsOf } from './status-text.ts';
 
 /** What the room of a group shows about itself. */
@@ -91,6 +92,8 @@ export interface RoomHeader {
   readonly quorum: number;
   /** The number of voters that have not reported to this screen yet. */
   readonly unheard: number;
+  /** What is slow, and what the room does about it; empty if nothing is. */
+  readonly slowness: string;
   readonly signaling: SignalingView;
   /** Whether this tab has a seat in the epoch. Otherwise it is an observer and client. */
   readonly seated: boolean;
@@ -157,6 +160,7 @@ export function roomHeaderOf(
     isRunKept: isRunKept(session.recordings.order),
     relayed: roomConfig?.relayed ?? false,
     ...quorumCountsOf(seats, protocol.quorum(voters.length, switches)),
+    slowness: describeSlowRoom(seats),
     signaling,
     seated: run?.seated ?? false,
     unseatedBecause: group && run?.seated === false ? unseatedInGroup : unseatedBecause(session),

@@ -1,4 +1,5 @@
 /** What a fault will do to the room: whether the others go on, and how long commands wait. */
+import { roomStretchOf } from '#ui/cluster/status/slow-room.ts';
 import { suspicionTicks } from '#protocols/shared/client/core.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -74,7 +75,7 @@ export function outageOf(
     isSynchronous: timing === 'synchronous',
     lacksCommander: commander !== undefined && (commander.id === self || !mayVote(commander)),
     farSide: far ? { name: sideNameOf(far, terms), present: far.filter(isVotingNow).length } : null,
-    waitMs: outageWaitMs({ self, summary, voters, present }, genesis),
+    waitMs: roomStretchOf(seats) * outageWaitMs({ self, summary, voters, present }, genesis),
   };
 }
 

@@ -41,7 +41,7 @@
   const automatic = {
     name: 'automatic',
     title: timeoutsTitle('automatic'),
-    description: 'For phones in a room, and longer if guests are far away.',
+    description: 'For phones in a room, and longer while devices or links are slow.',
   } as const;
   const chosenName = $derived(typeof chosen === 'string' ? chosen : 'measured');
   // Once a measured profile is chosen, newer measurements do not replace it, because the room has agreed on it.

@@ -1,6 +1,7 @@
 /** Predicts the effect of a slow or lying disk. `tests/runtime/simulator/disks.long.test.ts` checks the predictions. */
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import { delayBoundOf, clusterTiming } from '#protocols/shared/contract/timing.ts';
+import { roomStretchOf } from '#ui/cluster/status/slow-room.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import {
@@ -44,6 +45,7 @@ export function diskForecast(
 function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView): DiskForecast {
   const protocol = protocolNamed(header.protocol);
   const timing = clusterTiming(header.profile, protocol, seats.length);
+  const timeoutMs = timing.electionTicksMin * roomStretchOf(seats);
   const time = formatDiskWriteTime(writeMs);
   const effect = `Your replica waits ${time} for each write, and does nothing else meanwhile.`;
   const safe = (outcome: string): DiskForecast => ({ effect, outcome, isSafe: true });
@@ -58,7 +60,7 @@ function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView):
   const tally = `${pluralize(fast, 'other fast disk')}, ${quorum} needed`;
   if (fast < quorum) {
     // A vote may queue behind two disk writes. If they take longer than the election timeout, no election completes.
-    const mayStop = 2 * writeMs >= timing.electionTicksMin && protocol.timing !== 'asynchronous';
+    const mayStop = 2 * writeMs >= timeoutMs && protocol.timing !== 'asynchronous';
     const result = `decisions wait for a slow disk${mayStop ? ', and the room may stop' : ''}`;
     return safe(`${tally}: ${result}.`);
   }
@@ -67,7 +69,7 @@ function slowForecast(writeMs: number, { header, seats }: Room, seat: SeatView):
     return safe(`${tally}: the others can decide without you.`);
   }
   return safe(
-    writeMs < timing.electionTicksMin
+    writeMs < timeoutMs
       ? 'While you lead, commands wait for your disk.'
       : 'While you lead, commands wait for your disk, and the others may replace you.',
   );

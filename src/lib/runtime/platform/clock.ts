@@ -101,20 +101,24 @@ interface PendingTimer {
 
 /**
  * Timers driven by a dedicated worker. The worker only counts down to the earliest one. Most timers are time limits
- * that are cleared long before they are due, so they cost nothing. If the worker fails, the page's own timers take
- * over.
+ * that are cleared long before they are due, so they cost nothing. Without a worker, or if it fails, one ordinary timer
+ * of this thread counts down.
  */
 export class WorkerClock implements Clock {
   #worker: WorkerHandle | null;
   readonly #plain: Clock;
+  readonly #countDownHere: (ms: number) => void;
   #waiting = new Map<TimerHandle, PendingTimer>();
   #last = 0;
   /** When the worker will post its next message; `Infinity` for none. */
   #wakesAt = Infinity;
 
-  constructor(platform: { readonly clock: Clock; startWorker(program: 'clock'): WorkerHandle }) {
+  /** A thread that is a worker itself needs no `startWorker`. */
+  constructor(platform: { readonly clock: Clock; startWorker?(program: 'clock'): WorkerHandle }) {
     this.#plain = platform.clock;
-    this.#worker = platform.startWorker('clock');
+    this.#countDownHere = createClockWorkerHandler(platform.clock, () => this.#wake());
+    this.#worker = platform.startWorker?.('clock') ?? null;
+    if (!this.#worker) return;
     this.#worker.onmessage = () => this.#wake();
     this.#worker.onerror = () => this.#fallBack();
   }
@@ -154,7 +158,7 @@ export class WorkerClock implements Clock {
     // Round up: browsers truncate the delay, and waking too early would cost a second wake-up.
     const ms = Math.max(0, Math.ceil(dueAt - this.now()));
     if (this.#worker !== null) this.#worker.postMessage(ms);
-    else this.#plain.setTimeout(() => this.#wake(), ms);
+    else this.#countDownHere(ms);
   }
 
   #wake(): void {

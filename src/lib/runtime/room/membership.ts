@@ -38,6 +38,8 @@ export const configurationKeyOf = ({
 export class Membership {
   readonly #roster: readonly ReplicaId[];
   #latest: ConfigurationAtLogEnd;
+  /** A cache for {@link members}, which the guard reads for every message. */
+  #members: readonly ReplicaId[] | null = null;
 
   constructor(roster: readonly ReplicaId[]) {
     this.#roster = roster;
@@ -57,7 +59,9 @@ export class Membership {
 
   /** Takes a confirmed configuration, unless the known one comes from a newer log. */
   adopt(latest: ConfigurationAtLogEnd): void {
-    if (compareLogFreshness(latest, this.#latest) >= 0) this.#latest = latest;
+    if (compareLogFreshness(latest, this.#latest) < 0) return;
+    this.#latest = latest;
+    this.#members = null;
   }
 
   get latest(): ConfigurationAtLogEnd {
@@ -91,7 +95,7 @@ export class Membership {
 
   /** All members of the cluster, voters first. */
   get members(): readonly ReplicaId[] {
-    return [...new Set([...this.voters, ...this.votersOld, ...this.learners])];
+    return (this.#members ??= [...new Set([...this.voters, ...this.votersOld, ...this.learners])]);
   }
 
   /** All members, as screens order them: first those of the roster, in its order, then newcomers. */

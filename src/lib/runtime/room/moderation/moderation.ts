@@ -72,7 +72,6 @@ export class Moderation {
   readonly #bots = new Map<MemberId, NameRecord>();
   /** The inputs from which the cached `#rules` and `#names` were computed. */
   #sources: readonly unknown[] = [];
-  #hallGuests = this.hall.named;
   #rulesText = '';
   #rules: ModerationRules = { ...noModeration, reviews: [], removed: new Set(), hasRemoved: false };
   #verdicts: ReadonlyMap<string, boolean> = new Map();
@@ -177,22 +176,12 @@ export class Moderation {
   }
 
   #update(): void {
-    const sources = [
-      this.mentioned,
-      ...this.#rooms.flatMap(({ roomConfig, door, members }) => [
-        roomConfig,
-        door,
-        members.version,
-      ]),
-    ];
-    if (
-      this.hall.named === this.#hallGuests &&
-      sources.every((source, i) => source === this.#sources[i])
-    )
-      return;
+    const sources: unknown[] = [this.mentioned, this.hall.named];
+    for (const { roomConfig, door, members } of this.#rooms)
+      sources.push(roomConfig, door, members.version);
+    if (sources.every((source, i) => source === this.#sources[i])) return;
     this.#sources = sources;
     this.#returners = null;
-    this.#hallGuests = this.hall.named;
     const roomConfigs = this.#rooms.flatMap(({ roomConfig }) => roomConfig ?? []);
     // A bot that was removed keeps its seat, and its name in `seatNames`, until the next epoch.
     const seats = roomConfigs.flatMap(rosterOf);
@@ -255,7 +244,7 @@ export class Moderation {
     const known = [
       ...room.members.all(),
       ...(room.roomConfig ? rosterOf(room.roomConfig) : []),
-      ...(room === this.#room ? [...this.#hallGuests, ...this.mentioned] : []),
+      ...(room === this.#room ? [...this.hall.named, ...this.mentioned] : []),
     ];
     return known
       .filter(({ id, name }) => name !== '' && !v.is(botNameSchema, name) && !this.#bots.has(id))
@@ -273,7 +262,7 @@ export class Moderation {
     const roster = roomConfigs.flatMap(rosterOf);
     const seenMembers = [
       ...this.#rooms.flatMap(({ members }) => members.all()),
-      ...this.#hallGuests.map(({ id, name, isPresent }) => ({ id, name, present: isPresent })),
+      ...this.hall.named.map(({ id, name, isPresent }) => ({ id, name, present: isPresent })),
     ];
     const ids = new Set([...roster, ...seenMembers, ...this.mentioned].map(({ id }) => id));
     const names = new Map([...this.mentioned, ...roster].map(({ id, name }) => [id, name]));

@@ -107,16 +107,6 @@ export function portSuite(test: ContractTest): void {
     expect(inbox).toEqual([{ bytes: Uint8Array.of(1), map: new Map([['k', 'v']]) }]);
   });
 
-  test('a transferred buffer leaves its sender', async (rig) => {
-    const [near, far] = rig.platform.createPorts();
-    const inbox = collectMessages(far);
-    const bytes = Uint8Array.of(1, 2);
-    near.postMessage(bytes, [bytes.buffer]);
-    expect(bytes).toHaveLength(0);
-    await waitUntil(rig, () => inbox.length > 0);
-    expect(inbox).toEqual([Uint8Array.of(1, 2)]);
-  });
-
   test('messages wait for a receiver, and later ones do not overtake them', async (rig) => {
     const [near, far] = rig.platform.createPorts();
     const [trigger, triggered] = rig.platform.createPorts();

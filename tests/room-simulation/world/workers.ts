@@ -7,7 +7,6 @@ import { checkHistory } from '#runtime/tab/client/history-check.ts';
 import { createClockWorkerHandler } from '#runtime/platform/clock.ts';
 import { ReplicaProcess } from '#runtime/tab/replica/replica-process.ts';
 import {
-  transferablesOf,
   type EpochConfig,
   type ToClientWorker,
   type ToReplicaWorker,
@@ -55,9 +54,7 @@ export class SimulatedPort {
     if (!other || !this.#thread.isAlive) return;
     const port = transfer.find((item) => item instanceof SimulatedPort);
     if (port) port.#thread = other.#thread;
-    const data = port
-      ? { ...(message as object), port }
-      : copyOf(message, transfer as Transferable[]);
+    const data = port ? { ...(message as object), port } : copyOf(message);
     // The other end may move to another thread meanwhile.
     this.#thread.device.scheduler.after(hopMs, () =>
       other.#thread.enter(() => other.#receive(data)),
@@ -79,10 +76,8 @@ export class SimulatedPort {
   }
 }
 
-const copyOf = (message: unknown, transfer: Transferable[]): unknown =>
-  typeof message === 'object' && message !== null
-    ? structuredClone(message, { transfer })
-    : message;
+const copyOf = (message: unknown): unknown =>
+  typeof message === 'object' && message !== null ? structuredClone(message) : message;
 
 interface SentCommand extends Pick<AnsweredGet, 'mode' | 'sentAt'> {
   readonly command: Command;
@@ -90,7 +85,7 @@ interface SentCommand extends Pick<AnsweredGet, 'mode' | 'sentAt'> {
 
 type Program = (
   platform: Platform,
-  post: (message: unknown, transfer?: Transferable[]) => void,
+  post: (message: unknown) => void,
   thread: SimulatedThread,
   code: SimulatedCodeCache,
 ) => (data: never) => void;
@@ -103,9 +98,7 @@ const programs: Readonly<Record<WorkerKind, Program>> = {
       await new Promise<void>((resolve, reject) => code.load(parts, resolve, reject));
       return platform.load(importing);
     };
-    const replica = new ReplicaProcess({ ...platform, load }, (message) =>
-      post(message, transferablesOf(message)),
-    );
+    const replica = new ReplicaProcess({ ...platform, load }, post);
     thread.device.replicas.add(replica);
     thread.onEnd(() => thread.device.replicas.delete(replica));
     return (data: ToReplicaWorker) => {
@@ -161,7 +154,7 @@ export function startWorker(
   const run = (): void => {
     const receive = programs[program](
       platformOf(thread),
-      (message, transfer) => inner.postMessage(message, transfer),
+      (message) => inner.postMessage(message),
       thread,
       code,
     );

@@ -1,4 +1,4 @@
-/** The messages between the page and its workers. A replica's worker transfers its buffers instead of copying them. */
+/** The messages between the page and its workers. */
 import * as v from 'valibot';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import type {
@@ -405,14 +405,4 @@ export interface ValueExtension {
   readonly from: number;
   /** The members who appended the rest. Empty if the value came whole, so that it may also have been typed anew. */
   readonly by: readonly MemberId[];
-}
-
-/** Lists the buffers that `postMessage` transfers to the page without copying. The worker cannot use them afterwards. */
-export function transferablesOf(message: FromReplicaWorker): Transferable[] {
-  if (message.type === 'trace') return [message.bytes.buffer as ArrayBuffer];
-  if (message.type !== 'send') return [];
-  const buffers = message.dispatches.flatMap(({ sections }) =>
-    sections.map(({ bytes }) => bytes.buffer as ArrayBuffer),
-  );
-  return [...new Set(buffers)];
 }

@@ -1,12 +1,8 @@
 /** Two checksums: CRC-32 for bytes (IEEE 802.3, reflected 0xEDB88320, as in zlib), and a fast one for JSON values. */
 import crc from 'crc-32';
 
-const encoder = new TextEncoder();
-
 /** The CRC-32 of the UTF-8 bytes of `text`. The text must have no lone surrogates; JSON text never has any. */
-export function crc32OfText(text: string): number {
-  return crc32(encoder.encode(text));
-}
+export const crc32OfText = (text: string): number => crc.str(text) >>> 0;
 
 /** The CRC-32 as an unsigned integer. It detects any single burst error of up to 32 bits, but not tampering. */
 export const crc32 = (bytes: Uint8Array): number => crc.buf(bytes) >>> 0;

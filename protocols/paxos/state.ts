@@ -2,7 +2,12 @@
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import { leaseTimer, type Effect, type Ticks } from '#protocols/shared/contract/replica.ts';
+import {
+  commitNoticeTimer,
+  leaseTimer,
+  type Effect,
+  type Ticks,
+} from '#protocols/shared/contract/replica.ts';
 import { rateLimitTimer, type AnswerCounts } from '#protocols/shared/kit/answers.ts';
 import { NumberTable } from '#protocols/shared/kit/collections/number-table.ts';
 import type { Receivers } from '#protocols/shared/log/transfers.ts';
@@ -268,7 +273,7 @@ export const timers = {
   leaderHeard: 'leader heard',
   heartbeat: 'heartbeat',
   checkQuorum: 'check quorum',
-  commitNews: 'commit news',
+  commitNews: commitNoticeTimer,
   lease: leaseTimer,
 } as const;
 

@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import { leaseTimer, type Effect } from '#protocols/shared/contract/replica.ts';
+import { commitNoticeTimer, leaseTimer, type Effect } from '#protocols/shared/contract/replica.ts';
 import { stopReasonWrite } from '#protocols/shared/log/durable.ts';
 import {
   type Configuration,
@@ -248,7 +248,7 @@ export function startSnapshotTransfer(progress: Progress, snapshot: Snapshot): v
 export const timers = {
   election: 'election',
   heartbeat: 'heartbeat',
-  commitNews: 'commit news',
+  commitNews: commitNoticeTimer,
   /** This timer runs after each message of the leader. Meanwhile a follower does not help to depose it (R24). */
   leaderHeard: 'leader heard',
   /** When this timer expires, a leader checks whether a majority still responds (R25). */

@@ -2,7 +2,7 @@
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import type { Effect, Write } from '#protocols/shared/contract/replica.ts';
+import { commitNoticeTimer, type Effect, type Write } from '#protocols/shared/contract/replica.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import type { LogCopy } from '#protocols/shared/log/catching-up.ts';
 import { stopReasonWrite } from '#protocols/shared/log/durable.ts';
@@ -177,7 +177,7 @@ export const timers = {
   /** Retransmits unanswered messages. */
   repeat: 'repeat',
   heartbeat: 'heartbeat',
-  commitNews: 'commit news',
+  commitNews: commitNoticeTimer,
   checkQuorum: 'check quorum',
 } as const;
 

@@ -71,6 +71,9 @@ export type Event<M> =
  * its own clock may have missed (K13).
  */
 export const leaseTimer = 'lease';
+
+/** The timer after which a leader announces a commit in a message of its own. It may expire late. */
+export const commitNoticeTimer = 'commit news';
 /** The host lets this timer expire when a lie with words begins, because an idle replica takes no step. Cores ignore it. */
 export const lieStartTimer = 'byzantine start';
 /**

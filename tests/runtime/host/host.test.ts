@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Effect, Write } from '#protocols/shared/contract/replica.ts';
+import { commitNoticeTimer, type Effect, type Write } from '#protocols/shared/contract/replica.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReplicaInput } from '#runtime/host/environment.ts';
 import { FreezeInputGate } from '#runtime/host/freeze-input-gate.ts';
+import { commitNoticeDelayTicks } from '#runtime/host/host.ts';
 import {
   peerId,
   selfId,
@@ -53,6 +54,19 @@ describe('effects', () => {
     expect(world.log).toEqual(['2: early', 'write a']);
     world.written();
     expect(world.log).toEqual(['2: early', 'write a', '2: late']);
+  });
+
+  test.each([
+    [commitNoticeTimer, false, 2],
+    [commitNoticeTimer, true, 2 + commitNoticeDelayTicks],
+    ['heartbeat', true, 2],
+  ])('[R20] only a commit notice waits longer under load: %s, %s', (name, isUnderLoad, ticks) => {
+    const world = new TestHostEnvironment(({ type }) =>
+      type === 'receive' ? [timer(name, 2)] : [],
+    ).start();
+    world.isUnderLoad = isUnderLoad;
+    world.host.receive(from('x'));
+    expect(world.alarmAt).toBe(world.time + ticks);
   });
 
   test('a turn makes one write; events that come meanwhile wait for it', () => {

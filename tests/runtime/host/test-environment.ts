@@ -34,6 +34,7 @@ export class TestHostEnvironment<M = string> implements HostEnvironment<M, strin
   readonly host: ReplicaHost<M, null, string>;
   readonly #options: TestEnvironmentOptions<M>;
   why = '';
+  isUnderLoad = false;
 
   constructor(
     script: ScriptedStep<M>,
@@ -54,6 +55,7 @@ export class TestHostEnvironment<M = string> implements HostEnvironment<M, strin
       incarnation: 1,
       stallTicks: 300,
       timeouts: ['election'],
+      isUnderLoad: () => this.isUnderLoad,
       signer,
       onStatement,
       turnEnded: null,

@@ -15,6 +15,7 @@ import type { ClientMessage } from '#protocols/shared/contract/service/client.ts
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
+  commitNoticeTimer,
   leaseTimer,
   lieCheckTimer,
   lieStartTimer,
@@ -57,6 +58,8 @@ export interface ReplicaHostOptions {
   readonly stallTicks: Ticks;
   /** The timers that {@link ReplicaHost.stretchTimeouts} lengthens; absent: none. */
   readonly timeouts?: TimerNames;
+  /** Whether the replica executes commands so often that the next one is probably on its way. */
+  readonly isUnderLoad?: () => boolean;
   /** The key of `self`; `null` in a protocol whose replicas sign nothing. */
   readonly signer: Signer | null;
   /** Returns the signer of the Sybil identity with index `key`, from 0. Only lies use it. */
@@ -104,6 +107,12 @@ class Senders {
 
 /** With a slow clock, the host checks for lost time this many times within `stallTicks`. One such part is a short stall. */
 const checksPerStall = 4;
+
+/**
+ * Under load, a commit waits this much longer for an append to carry it. In a tab, a client's next command passes several
+ * threads, and often misses the core's own deadline. A notice and its answers double the messages of a write.
+ */
+export const commitNoticeDelayTicks = 10;
 
 export class ReplicaHost<M, S, N> {
   readonly counters: HostCounters = { stale: 0, overflowed: 0 };
@@ -418,7 +427,9 @@ export class ReplicaHost<M, S, N> {
         const drawn = timer === lieCheckTimer ? 0 : this.#environment.random();
         const stretch = this.#stretch ?? 1;
         const factor = stretch > 1 && isAmong(timer, this.#options.timeouts) ? stretch : 1;
-        const ticks = factor * (ticksMin + (drawn % (ticksMax - ticksMin + 1)));
+        const isDelayed = timer === commitNoticeTimer && this.#options.isUnderLoad?.();
+        const delay = isDelayed ? commitNoticeDelayTicks : 0;
+        const ticks = factor * (ticksMin + (drawn % (ticksMax - ticksMin + 1))) + delay;
         this.#timers.set(timer, this.#time.now(), ticks);
         return { type: 'setTimer', timer, ticks };
       }

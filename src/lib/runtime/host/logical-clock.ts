@@ -87,4 +87,4 @@ export const isLaterMoment = (
   [otherIncarnation, other]: LogicalMoment,
 ): boolean => (incarnation === otherIncarnation ? lamport > other : incarnation > otherIncarnation);
 
-const intervalOf = (lamport: number): number => Math.floor(lamport / intervalSteps);
+export const intervalOf = (lamport: number): number => Math.floor(lamport / intervalSteps);

@@ -16,6 +16,7 @@ import { applyWrites, recordsInKeyOrder } from '#runtime/host/storage.ts';
 import type { TraceBatch } from '#runtime/host/trace-wire.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import { parseJsonBytes } from '#runtime/host/wire.ts';
+import type { Clock } from '#runtime/platform/clock.ts';
 import { EventQueue } from '#runtime/simulator/event-queue.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import {
@@ -123,7 +124,7 @@ export class TracedRaftCluster {
       intervalEnds: () => feed.follow(),
     });
     const epoch = { ...setting, timing: profiles.fast };
-    const about = { protocol: raft, epoch, incarnation, state: core.state, service };
+    const about = { self, protocol: raft, epoch, incarnation, state: core.state, service };
     const post: ScreenUpdateSchedulerOptions<RaftMessage, unknown, RaftNote>['post'] = (
       message,
     ) => {
@@ -131,7 +132,8 @@ export class TracedRaftCluster {
       if (this.#incarnations.get(self)?.host === host) this.#sendTrace(self, message.bytes);
       this.#later(this.#random.between(1, 5), () => feed.taken('full'));
     };
-    const feed = new ScreenUpdateScheduler({ ...about, host, environment, post });
+    const clock = this.#clockOf(environment);
+    const feed = new ScreenUpdateScheduler({ ...about, host, clock, post });
     const leads = (): boolean => raft.summarize(core.state).role === 'leader';
     this.#incarnations.set(self, { host, leads, environment });
     host.start(recordsInKeyOrder(disk));
@@ -187,6 +189,17 @@ export class TracedRaftCluster {
       },
     };
     return environment;
+  }
+
+  #clockOf({ now, wallClock }: HostEnvironment<RaftMessage, RaftNote>): Clock {
+    const cleared = new Set<number>();
+    let last = 0;
+    const setTimeout = (work: () => void, ms: number): number => {
+      const handle = ++last;
+      this.#later(Math.floor(ms), () => cleared.has(handle) || work());
+      return handle;
+    };
+    return { now, wallClock, setTimeout, clear: (handle) => void cleared.add(handle) };
   }
 
   #later(ms: number, work: () => void): void {

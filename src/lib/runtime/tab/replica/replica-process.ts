@@ -241,6 +241,7 @@ export class ReplicaProcess {
       incarnation,
       stallTicks: epoch.timing.electionTicksMin,
       timeouts: protocol.timeouts ?? [],
+      isUnderLoad: (): boolean => feed.isBusy,
       signer,
       ...(signing && { sybilSigner: signing.sybilSigner, answer: signing.answer }),
       onStatement: listeners?.signed ?? null,
@@ -250,8 +251,9 @@ export class ReplicaProcess {
     });
     this.#storeWatcher.begin(service);
     environment.onAlarm = () => host.alarm();
-    const about = { protocol, epoch, incarnation, state: core.state, service };
-    const feed = new ScreenUpdateScheduler({ ...about, host, environment, post: this.#post });
+    const about = { self, protocol, epoch, incarnation, state: core.state, service };
+    const { clock } = this.#platform;
+    const feed = new ScreenUpdateScheduler({ ...about, host, clock, post: this.#post });
     const inbound = new InboundVerifier<unknown>({
       verifier,
       deliver: (arrival) => {

@@ -1,15 +1,17 @@
 /**
  * Decides when a replica's worker sends its page updates for the screens: the trace, and the replica's copy of the store.
  */
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
-import type { HostEnvironment } from '#runtime/host/environment.ts';
 import { ExecutedDigests } from '#runtime/host/executed-digests.ts';
 import type { ReplicaHost } from '#runtime/host/host.ts';
+import { intervalOf } from '#runtime/host/logical-clock.ts';
 import { unpackedSizeOf } from '#runtime/host/packing.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import type { TraceDetail } from '#runtime/host/trace-wire.ts';
 import { summarizeReplica } from '#runtime/host/replica-summary.ts';
+import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import { StorePublisher } from './store-publisher.ts';
 import { TracePublisher } from './trace-publisher.ts';
@@ -24,16 +26,24 @@ const bytesPerMs = 400;
 const burstMs = 1_000;
 /** Missing heartbeats cause no step, but make a batch due sooner. So an idle worker looks again after this long, in ms. */
 const recheckMs = 500;
+/**
+ * All replicas take their batches at the same moment, for a consistent cut. A page that read them one after the other
+ * would hold up a write for that long. So busy replicas post them in turn, within this time, in ms.
+ */
+export const staggerMs = 150;
+
+type ScreenUpdate = Extract<FromReplicaWorker, { type: 'trace' | 'store' }>;
 
 export interface ScreenUpdateSchedulerOptions<M, S, N> {
+  readonly self: ReplicaId;
   readonly protocol: ProtocolOutline<M, S, N>;
   readonly epoch: Pick<EpochConfig, 'cluster' | 'voters' | 'timing'>;
   readonly incarnation: number;
   readonly state: S;
   readonly service: Service;
   readonly host: Pick<ReplicaHost<M, S, N>, 'endInterval'>;
-  readonly environment: Pick<HostEnvironment<M, N>, 'now' | 'wallClock'>;
-  readonly post: (message: Extract<FromReplicaWorker, { type: 'trace' | 'store' }>) => void;
+  readonly clock: Clock;
+  readonly post: (message: ScreenUpdate) => void;
 }
 
 export class ScreenUpdateScheduler<M, S, N> {
@@ -44,6 +54,8 @@ export class ScreenUpdateScheduler<M, S, N> {
   /** True while the page has not yet sent out the last trace batch. The next batch waits for that (backpressure). */
   #isPending = false;
   #lastAt = 0;
+  /** The updates that wait for this replica's turn, in order. */
+  #held: { readonly updates: ScreenUpdate[]; readonly timer: TimerHandle } | null = null;
   readonly #traceLimiter = new RateLimiter(burstMs);
 
   constructor(options: ScreenUpdateSchedulerOptions<M, S, N>) {
@@ -74,6 +86,11 @@ export class ScreenUpdateScheduler<M, S, N> {
     return this.#trace.isUpToDate && this.#store.isUpToDate;
   }
 
+  /** Whether the replica executes commands faster than people write them. */
+  get isBusy(): boolean {
+    return this.#trace.isBusy(this.#now);
+  }
+
   /** Time until the next batch may be due; negative if it is late. */
   get dueInMs(): number {
     const now = this.#now;
@@ -102,28 +119,49 @@ export class ScreenUpdateScheduler<M, S, N> {
   }
 
   get #now(): number {
-    return this.#options.environment.now();
+    return Math.floor(this.#options.clock.now());
   }
 
   #publishStore(): void {
     // Screens must not see a write in the store before they see it in the log.
     const store = this.#trace.isUpToDate && this.#store.nextReport(this.#now);
-    if (store) this.#options.post(store);
+    if (store) this.#post(store);
   }
 
   #publishTrace(afterMs: number): void {
-    const { protocol, state, service, host, environment, post } = this.#options;
+    const { self, protocol, state, service, host, clock } = this.#options;
     const now = this.#now;
     if (this.#isPending || now - this.#lastAt < afterMs || !this.#traceLimiter.isOpen(now)) return;
-    this.#isPending = true;
     this.#lastAt = now;
-    const moment = { at: environment.wallClock(), ...host.endInterval() };
-    const bytes = this.#trace.nextBatch(
-      summarizeReplica(protocol, state, service),
-      moment,
-      this.#digests.nextReport(),
-    );
+    const moment = { at: clock.wallClock(), ...host.endInterval() };
+    const summary = summarizeReplica(protocol, state, service);
+    if (afterMs === 0 || !this.#trace.isRoutineLoad(now)) this.#release();
+    else if (!this.#held) {
+      // The order rotates, because screens estimate a replica's clock from its promptest batches.
+      const { voters } = summary.configuration;
+      const turn = (voters.indexOf(self) + intervalOf(moment.lamport)) % voters.length;
+      if (turn > 0) this.#hold((turn * staggerMs) / voters.length);
+    }
+    const bytes = this.#trace.nextBatch(summary, moment, this.#digests.nextReport());
     this.#traceLimiter.spend(unpackedSizeOf(bytes) / bytesPerMs, now);
-    post({ type: 'trace', bytes, notes: this.#trace.takeNotes() });
+    this.#post({ type: 'trace', bytes, notes: this.#trace.takeNotes() });
+  }
+
+  #post(update: ScreenUpdate): void {
+    if (this.#held) return void this.#held.updates.push(update);
+    this.#isPending ||= update.type === 'trace';
+    this.#options.post(update);
+  }
+
+  #hold(ms: number): void {
+    this.#held = { updates: [], timer: this.#options.clock.setTimeout(() => this.#release(), ms) };
+  }
+
+  #release(): void {
+    if (!this.#held) return;
+    const { updates, timer } = this.#held;
+    this.#held = null;
+    this.#options.clock.clear(timer);
+    for (const update of updates) this.#post(update);
   }
 }

@@ -106,13 +106,22 @@ export class TracePublisher<M, S, N> {
     if (this.#voters > limits.smallRoomMax) {
       return isNotable ? (this.#voters * 1_000) / batchesPerSecond : regularMs.large;
     }
-    if (now < this.#busyUntil && !this.#hasNews) return busyMs;
+    if (this.isRoutineLoad(now)) return busyMs;
     if (isNotable) return 0;
     // Where messages are really delayed, each dot must start when its message does.
     const waitMs = this.isShownInFull || this.#timing.flightTicks > 0 ? 0 : collectMs;
     if (this.#workAt !== null && now >= this.#workAt + waitMs)
       return this.#characters / charactersPerMs;
     return this.isShownInFull || now >= this.#arcShownAt ? regularMs.full : regularMs.brief;
+  }
+
+  isBusy(now: number): boolean {
+    return now < this.#busyUntil;
+  }
+
+  /** Whether the next batch is only a sample of a busy replica in a small cluster, with no news in it. */
+  isRoutineLoad(now: number): boolean {
+    return this.isBusy(now) && !this.#hasNews && this.#voters <= limits.smallRoomMax;
   }
 
   /** Whether everything except heartbeats has been published. */

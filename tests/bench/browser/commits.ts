@@ -30,6 +30,7 @@ async function measureRound(tabs: BenchTabs, protocol: CommitProtocol, ms: numbe
   return {
     commitP50Ms: one.p50,
     commitP99Ms: one.p99,
+    commitsPerSecond: (one.commands * 1_000) / one.elapsedMs,
     floorP50Ms,
     latencyToFloor: one.p50 / floorP50Ms,
     with64P50Ms: many.p50,

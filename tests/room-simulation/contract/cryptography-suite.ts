@@ -2,10 +2,10 @@
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { expect } from 'vitest';
 import { sharedSecretOf } from '#runtime/host/crypto/key-agreement.ts';
-import { createIdentity } from '#runtime/room/seats/identity.ts';
 import { weakMembers } from '../../runtime/room/weak-keys.ts';
 import { present } from '../../setup/present.ts';
 import { range, type ContractTest } from './platform-test-rig.ts';
+import { createIdentity } from '../../setup/identities.ts';
 
 const message = Uint8Array.of(1, 2, 3);
 /** No point of the curve has y = 2. */
@@ -22,6 +22,11 @@ export function cryptographySuite(test: ContractTest): void {
     expect(await crypto.verify(ana.publicKey, message, signature)).toBe(true);
     const byNoble = ed25519.sign(message, ben.secretKey);
     expect(await crypto.verify(ben.publicKey, message, byNoble)).toBe(true);
+  });
+
+  test("the public key of a seed is noble's", async ({ platform }) => {
+    const { publicKey, secretKey } = createIdentity(platform);
+    expect(await platform.crypto.publicKeyOf(secretKey)).toEqual(publicKey);
   });
 
   test('a false signature fails, and malformed input does not throw', async ({ platform }) => {

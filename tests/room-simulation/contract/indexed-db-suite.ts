@@ -2,12 +2,12 @@
 import { expect } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
-import { createIdentity } from '#runtime/room/seats/identity.ts';
 import { SeatConnection } from '#runtime/tab/storage/seat-connection.ts';
 import { deleteSeatDb, openSeatDb, listSeatDatabases } from '#runtime/tab/storage/seat-db.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { dumpDisk, restoreDisk } from '../../formats/seat-disk.ts';
 import { waitUntil, type ContractTest } from './platform-test-rig.ts';
+import { createIdentity } from '../../setup/identities.ts';
 
 export interface TestSeat {
   readonly id: MemberId;

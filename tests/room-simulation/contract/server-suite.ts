@@ -11,7 +11,7 @@ import {
   type MessageToTab,
 } from '#signaling/rules/messages.ts';
 import type { Socket } from '#runtime/platform/platform.ts';
-import { createIdentity, type Identity } from '#runtime/room/seats/identity.ts';
+import type { Identity } from '#runtime/room/seats/identity.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { present } from '../../setup/present.ts';
 import {
@@ -21,6 +21,7 @@ import {
   type PlatformTestRig,
   type ContractTest,
 } from './platform-test-rig.ts';
+import { createIdentity } from '../../setup/identities.ts';
 
 /** RFC 6455 §7.4.1. */
 const abnormalClosure = 1006;

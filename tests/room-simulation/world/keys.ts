@@ -88,6 +88,7 @@ export class SimulatedKeys {
     const { processor } = thread.device.traits;
     const delays = processor ? delaysOn(thread, processor) : delaysBeside(thread);
     return {
+      publicKeyOf: (secretKey) => Promise.resolve(ed25519.getPublicKey(secretKey)),
       createSign: (secretKey) =>
         delays.sign(() => {
           const signNow = this.#signerOf(secretKey);

@@ -10,14 +10,11 @@ import { HallHost, type HallHostEvent } from '#runtime/hall/host.ts';
 import type { HallConnection, HallConnectionEvent, HallStore } from '#runtime/hall/connection.ts';
 import type { HallPut } from '#runtime/hall/messages.ts';
 import { textSignerOf } from '#runtime/room/config/room-config.ts';
-import {
-  createIdentity,
-  createIdentitySigner,
-  type Identity,
-} from '#runtime/room/seats/identity.ts';
+import { createIdentitySigner, type Identity } from '#runtime/room/seats/identity.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { hallContentSchemas, type HallView } from '#features/workshop/lessons/public-view.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
+import { createIdentity } from '../../setup/identities.ts';
 
 export const harnessRoomCode = 'K7PQ2X';
 

@@ -5,13 +5,13 @@ import { hallBroadcastId } from '#signaling/rules/messages.ts';
 import { hallFrameKinds } from '#runtime/hall/sealed-frames.ts';
 import { guestMessageRules } from '#runtime/hall/message-table.ts';
 import { hallViewSchema, type HallView } from '#features/workshop/lessons/public-view.ts';
-import { createIdentity } from '#runtime/room/seats/identity.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { SchemaFuzzer } from '../../stress/hostile/schema-fuzzer.ts';
 import { SeededRandom } from '../../stress/random.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import { HallAttacker, hallMessageTypes } from './attacker.ts';
 import { harnessRoomCode, HallHarness, type HarnessHost } from './hall-harness.ts';
+import { createIdentity } from '../../setup/identities.ts';
 
 /** Drawn, so that a new field of the view needs no change here. */
 const anyLesson = present(

@@ -3,14 +3,11 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { signalingSocketPath } from '#signaling/rules/messages.ts';
 import { SignalingClient } from '#runtime/room/entry/signaling-client.ts';
-import {
-  createIdentity,
-  createIdentitySigner,
-  type Identity,
-} from '#runtime/room/seats/identity.ts';
+import { createIdentitySigner, type Identity } from '#runtime/room/seats/identity.ts';
 import { PlainClock } from '#runtime/platform/clock.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { nodeSocketOpener } from '../../signaling/node-socket.ts';
+import { createIdentity } from '../../setup/identities.ts';
 
 export interface ScriptedConnection {
   readonly identity: Identity;

@@ -20,8 +20,8 @@ import {
   isValidPossessionProof,
   createBlsShareSigner,
 } from '#runtime/host/crypto/bls.ts';
-import { identityOf } from '#runtime/room/seats/identity.ts';
 import { nonEmpty } from '../../setup/present.ts';
+import { identityOf } from '../../setup/identities.ts';
 
 const domain: SigningDomain = { protocol: 'x', version: 1, cluster: 'a'.repeat(64), epoch: 2 };
 const body = { kind: 'VOTE', view: 7, block: 'b'.repeat(64) };

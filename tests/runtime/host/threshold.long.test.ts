@@ -20,11 +20,11 @@ import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
 import { createThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
 import { epochSettingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
-import { identityOf } from '#runtime/room/seats/identity.ts';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
 import { signingDomainOf, signerForEpoch, verifierForEpoch } from '#runtime/tab/epoch-keys.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
+import { identityOf } from '../../setup/identities.ts';
 
 const people = [1, 2, 3, 4].map((seed) => identityOf(new Uint8Array(32).fill(seed)));
 const voters = people.map(({ id }) => id);

@@ -22,7 +22,7 @@ import {
   epochSettingOf,
   type Genesis,
 } from '#runtime/room/epoch/genesis.ts';
-import { createIdentitySigner, identityOf } from '#runtime/room/seats/identity.ts';
+import { createIdentitySigner } from '#runtime/room/seats/identity.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
 import {
   createShareKey,
@@ -36,6 +36,7 @@ import { founderOf } from '#signaling/rules/signed-policy.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { signInitialConfig } from './sign-initial-config.ts';
+import { identityOf } from '../../setup/identities.ts';
 
 const room = 'K7PQ2X';
 const names = ['Ana', 'Ben', 'Cleo', 'Dan'];

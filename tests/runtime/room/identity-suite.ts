@@ -5,7 +5,7 @@ import { concatBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 import { describe, expect, test } from 'vitest';
 import { isMemberId } from '#protocols/shared/contract/ids.ts';
 import { createEd25519Verify } from '#runtime/host/crypto/ed25519.ts';
-import { createIdentity, createIdentitySigner, identityOf } from '#runtime/room/seats/identity.ts';
+import { createIdentitySigner } from '#runtime/room/seats/identity.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { cryptographyOf } from '#runtime/host/crypto/cryptography.ts';
 import { loadSodium } from '#runtime/host/crypto/sodium.ts';
@@ -18,6 +18,7 @@ import {
   smallOrderNonces,
 } from './signature-vectors.ts';
 import { nonEmpty } from '../../setup/present.ts';
+import { createIdentity, identityOf } from '../../setup/identities.ts';
 
 const sodium = await loadSodium();
 const edgeCases = edgeCaseVectors().map((vector) => ({

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { createIdentity, createIdentitySigner } from '#runtime/room/seats/identity.ts';
+import { createIdentitySigner } from '#runtime/room/seats/identity.ts';
 import { signDiskLost, verifiedDiskOwner } from '#runtime/room/seats/lost-disk.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { createIdentity } from '../../setup/identities.ts';
 
 const cluster = '0123456789abcdef';
 const { verify } = browserThreadPlatform.crypto;

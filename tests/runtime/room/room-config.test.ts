@@ -15,11 +15,12 @@ import {
   protocolVersionProblem,
   type Genesis,
 } from '#runtime/room/epoch/genesis.ts';
-import { createIdentity, createIdentitySigner } from '#runtime/room/seats/identity.ts';
+import { createIdentitySigner } from '#runtime/room/seats/identity.ts';
 import { signInitialConfig } from './sign-initial-config.ts';
 import { weakMembers } from './weak-keys.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { createIdentity } from '../../setup/identities.ts';
 
 const ana = createIdentity(browserThreadPlatform);
 const ben = createIdentity(browserThreadPlatform);

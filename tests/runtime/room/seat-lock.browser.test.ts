@@ -5,11 +5,11 @@ import {
   isSeatHeld,
   type SeatLock,
 } from '#runtime/room/entry/seat-claim.ts';
-import { createIdentity } from '#runtime/room/seats/identity.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
 import { openIframePage, openIframePages, type IframePage } from './iframe-pages.ts';
 import * as ownModule from './seat-page.ts';
+import { createIdentity } from '../../setup/identities.ts';
 
 type Page = IframePage<typeof ownModule>;
 const url = new URL('./seat-page.ts', import.meta.url).href;

@@ -4,9 +4,10 @@ import { expect, test } from 'vitest';
 import { clientId } from '#protocols/shared/contract/ids.ts';
 import { signingDomainOf, signerForEpoch, verifierForEpoch } from '#runtime/tab/epoch-keys.ts';
 import { genesisDigest, epochSettingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
-import { identityOf, type Identity } from '#runtime/room/seats/identity.ts';
+import type { Identity } from '#runtime/room/seats/identity.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
+import { identityOf } from '../../setup/identities.ts';
 
 const [ana, ben, zoe] = [1, 2, 3].map((seed) => identityOf(new Uint8Array(32).fill(seed))) as [
   Identity,

@@ -1,9 +1,9 @@
 /** Seats with a database but without a page, for tests of the disk. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { createIdentity } from '#runtime/room/seats/identity.ts';
 import { SeatRecords } from '#runtime/tab/storage/seat-records.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
+import { createIdentity } from '../../setup/identities.ts';
 
 export const testClusterId = 'c'.repeat(64);
 

@@ -12,13 +12,14 @@ import {
   type MessageType,
 } from '#runtime/room/guard/message-table.ts';
 import { encodeRelayedMessage, type RelayedKind } from '#runtime/room/relays/relayed-message.ts';
-import { createIdentitySigner, identityOf } from '#runtime/room/seats/identity.ts';
+import { createIdentitySigner } from '#runtime/room/seats/identity.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { signingDomainOf } from '#runtime/tab/epoch-keys.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { SeededRandom } from '../random.ts';
 import { HostileMessages, type FuzzedMessage } from './messages.ts';
 import { fingerprintOf, onAcceptedMessage } from './tab-monitor.ts';
+import { identityOf } from '../../setup/identities.ts';
 
 export type AttackerRole = 'watcher' | 'seat' | 'removed';
 

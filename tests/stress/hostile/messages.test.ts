@@ -4,12 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { classifySection } from '#runtime/room/guard/sections.ts';
-import { identityOf } from '#runtime/room/seats/identity.ts';
 import { appMessageTable } from '../../runtime/room/guard/app-message-table.ts';
 import { allMessageSchemasOf } from '../../runtime/room/guard/schemas.ts';
 import { SeededRandom } from '../random.ts';
 import { HostileMessages } from './messages.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
+import { identityOf } from '../../setup/identities.ts';
 
 const drawsCount = 6;
 const cluster = '0123456789abcdef';

@@ -40,7 +40,6 @@ import {
   publicSeatOrderOf,
   withOwnRole,
 } from '#features/workshop/lessons/roles/secret-roles.ts';
-import { createIdentity } from '#runtime/room/seats/identity.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { LessonCipher } from '#features/workshop/in-room/lesson-cipher.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
@@ -48,6 +47,7 @@ import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { advanceLesson, playLessonUntil } from './play-lesson.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
 import { isFullSize } from '../../../setup/suite-size.ts';
+import { createIdentity } from '../../../setup/identities.ts';
 
 /** `lesson`, in which the player on `machine` changes each of its reports. */
 async function withLiar(

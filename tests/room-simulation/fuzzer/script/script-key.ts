@@ -26,8 +26,9 @@ import type { Ed25519Sign } from '#runtime/host/crypto/ed25519.ts';
 import type { KeyAgreement } from '#runtime/host/crypto/key-agreement.ts';
 import { bytesOfJson, parseJsonBytes } from '#runtime/host/wire.ts';
 import type { PagePlatform, Socket } from '#runtime/platform/platform.ts';
-import { createIdentity, type Identity } from '#runtime/room/seats/identity.ts';
+import type { Identity } from '#runtime/room/seats/identity.ts';
 import { buildVersion } from '#runtime/version/version.ts';
+import { createIdentity } from '../../../setup/identities.ts';
 
 /** A key greets the host at most this often, in ms. */
 const helloEveryMs = 3_000;

@@ -5,11 +5,11 @@ import { hallContentSchemas, type HallView } from '#features/workshop/lessons/pu
 import { HallGuest } from '#runtime/hall/guest.ts';
 import { SignalingClient } from '#runtime/room/entry/signaling-client.ts';
 import { signalingOverWebSocket } from '#runtime/room/entry/signaling-connection.ts';
-import { createIdentity } from '#runtime/room/seats/identity.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import { SimulatedPage } from '../../world/page.ts';
 import { sessionOf } from './screen.ts';
 import { waitFor } from './story.ts';
+import { createIdentity } from '../../../setup/identities.ts';
 
 export interface ScriptedKey {
   readonly id: MemberId;

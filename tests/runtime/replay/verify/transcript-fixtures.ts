@@ -9,11 +9,12 @@ import {
 } from '#protocols/shared/kit/signatures/signed.ts';
 import { transcriptLines } from '#protocols/shared/kit/evidence/transcript.ts';
 import { genesisText, type Genesis } from '#runtime/room/epoch/genesis.ts';
-import { identityOf, type Identity } from '#runtime/room/seats/identity.ts';
+import type { Identity } from '#runtime/room/seats/identity.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { protocols, type ProtocolName } from '#protocols/registry.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
+import { identityOf } from '../../../setup/identities.ts';
 
 /** A fixed key pair for each number. */
 const identity = (i: number): Identity => identityOf(new Uint8Array(32).fill(i + 1));

@@ -3,6 +3,7 @@ import { runInTimeSlice, type RunInTimeSlice } from '../time-slices.ts';
 import {
   createEd25519Sign,
   createEd25519Verify,
+  deriveEd25519PublicKey,
   type Ed25519Sign,
   type Ed25519Verify,
 } from './ed25519.ts';
@@ -12,6 +13,7 @@ import type { SodiumSource } from './sodium.ts';
 
 /** Signing, verification and key agreement. Each `secretKey` is the 32-byte seed of RFC 8032. */
 export interface Cryptography {
+  publicKeyOf(secretKey: Uint8Array): Promise<Uint8Array>;
   createSign(secretKey: Uint8Array): Promise<Ed25519Sign>;
   readonly verify: Ed25519Verify;
   /** A key from outside must pass this before its signatures count: `verify` accepts weak keys. */
@@ -30,6 +32,7 @@ export const cryptographyOf = (
   subtle: SubtleCrypto | null,
   sodium?: SodiumSource,
 ): Cryptography => ({
+  publicKeyOf: (secretKey) => deriveEd25519PublicKey(secretKey, subtle),
   createSign: (secretKey) => createEd25519Sign(secretKey, subtle, sodium),
   verify: createEd25519Verify(subtle, sodium),
   isAcceptableKey: createKeyCheck(runInTimeSlice),

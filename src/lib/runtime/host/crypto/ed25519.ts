@@ -38,6 +38,21 @@ export async function hasEd25519(subtle: SubtleCrypto | null): Promise<boolean> 
 }
 
 /**
+ * The public key of a 32-byte seed. It uses WebCrypto if possible, because noble builds a table before its first key.
+ * That blocks a page for about a tenth of a second.
+ */
+export async function deriveEd25519PublicKey(
+  secretKey: Uint8Array,
+  subtle: SubtleCrypto | null,
+): Promise<Uint8Array> {
+  const key = await importSecretKey('Ed25519', secretKey, subtle, { extractable: true });
+  const jwk = key && (await subtle?.exportKey('jwk', key).catch(() => null));
+  if (!jwk?.x) return ed25519.getPublicKey(secretKey);
+  const binary = atob(jwk.x.replaceAll('-', '+').replaceAll('_', '/'));
+  return Uint8Array.from(binary, (character) => character.charCodeAt(0));
+}
+
+/**
  * Creates a signing function that uses WebCrypto if possible, else libsodium, else the noble library.
  * @param secretKey the 32-byte seed of RFC 8032
  * @param sodiumSource called only if `subtle` is `null` or lacks Ed25519

@@ -15,13 +15,14 @@ export async function importSecretKey(
   algorithm: keyof typeof algorithms,
   secretKey: Uint8Array,
   subtle: SubtleCrypto | null,
+  { extractable } = { extractable: false },
 ): Promise<CryptoKey | null> {
   const { arc, usage } = algorithms[algorithm];
   // The PKCS #8 header that precedes the key bytes (RFC 8410 §7).
   const head = [48, 46, 2, 1, 0, 48, 5, 6, 3, 43, 101, arc, 4, 34, 4, 32];
   try {
     const pkcs8 = Uint8Array.of(...head, ...secretKey);
-    return (await subtle?.importKey('pkcs8', pkcs8, algorithm, false, [usage])) ?? null;
+    return (await subtle?.importKey('pkcs8', pkcs8, algorithm, extractable, [usage])) ?? null;
   } catch {
     return null;
   }

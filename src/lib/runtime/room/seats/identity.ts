@@ -1,7 +1,6 @@
 /** Who a member is: an Ed25519 key pair. */
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
-import { ed25519 } from '@noble/curves/ed25519.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
@@ -14,13 +13,12 @@ export interface Identity {
 }
 
 /** A new key pair. */
-export function createIdentity({ randomBytes }: Pick<Platform, 'randomBytes'>): Identity {
-  return identityOf(randomBytes(32));
-}
-
-/** The identity with this seed. */
-export function identityOf(secretKey: Uint8Array): Identity {
-  const publicKey = ed25519.getPublicKey(secretKey);
+export async function generateIdentity({
+  randomBytes,
+  crypto,
+}: Pick<Platform, 'randomBytes' | 'crypto'>): Promise<Identity> {
+  const secretKey = randomBytes(32);
+  const publicKey = await crypto.publicKeyOf(secretKey);
   return { id: memberIdOf(publicKey), publicKey, secretKey };
 }
 

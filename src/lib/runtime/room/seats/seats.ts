@@ -17,7 +17,7 @@ import {
 } from '#runtime/tab/storage/seat-index.ts';
 import { SeatRecords, type SeatMetadata } from '#runtime/tab/storage/seat-records.ts';
 import { claimNewSeat, claimSeat, isSeatHeld, type SeatLock } from '../entry/seat-claim.ts';
-import { createIdentity } from './identity.ts';
+import { generateIdentity } from './identity.ts';
 import { Seat } from './seat.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { delay } from '#runtime/platform/clock.ts';
@@ -54,7 +54,7 @@ export async function createSeat(
   platform: PagePlatform,
   { room, name, role }: NewSeat,
 ): Promise<SeatOutcome> {
-  const identity = createIdentity(platform);
+  const identity = await generateIdentity(platform);
   const claimed = await claimNewSeat(platform, identity.id);
   if (!claimed.ok) return { ok: false, why: 'failed', error: claimed.error };
   const now = platform.clock.wallClock();

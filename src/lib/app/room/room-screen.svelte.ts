@@ -121,6 +121,8 @@ export class RoomScreen {
   /** The last epoch whose loss this screen has reported. */
   #lostEpoch: Genesis | null = null;
   #isInspecting = false;
+  /** Whether a write of this epoch was drawn at once. Guests could empty and fill the store again and again. */
+  #hasHurried = false;
 
   constructor(member: RoomMember) {
     const { handle } = member;
@@ -301,6 +303,7 @@ export class RoomScreen {
       case 'epoch':
         this.#measurements.begin(event.run.setting);
         this.#slowWrite.end();
+        this.#hasHurried = false;
         break;
       case 'linkSet':
         return this.#onLinkSet(event.fault);
@@ -320,7 +323,16 @@ export class RoomScreen {
       case 'watched':
         return;
     }
-    this.redraw.soon();
+    // A cluster's start makes drawings slow, and so the pauses between them long. Its first write does not wait for one.
+    if (!this.#hasHurried && this.redraw.isVisible && this.#missesFirstWrite) {
+      this.#hasHurried = true;
+      this.redraw.now();
+    } else this.redraw.soon();
+  }
+
+  /** Whether the store has got its first key since this screen was drawn. */
+  get #missesFirstWrite(): boolean {
+    return this.view?.store.total === 0 && (this.cluster.presenter?.state.store?.total ?? 0) > 0;
   }
 
   /** A bot's screen opens in the middle of an epoch. The other replicas answer its request with their states. */

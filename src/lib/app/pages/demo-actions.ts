@@ -11,12 +11,12 @@ let roomModules: Promise<unknown> | null = null;
 /** Guards against a second press while the next page loads, which would open tabs that get no room. */
 let isLeaving = false;
 
-/** Loads all of a member's modules in parallel. Entering a room would otherwise load them one by one. */
+/** Loads all of a member's modules and workers in parallel. Entering a room would otherwise load them one by one. */
 export function prefetchRoom(): void {
   // Failures are ignored here: entering the room reports a module that does not load.
   roomModules ??= Promise.allSettled([
     import('./EnterRoom.svelte'),
-    import('#app/room/member-bundle.ts').then(({ platform }) => platform.fetchCode(['workers'])),
+    import('#app/room/member-bundle.ts').then(({ prestartWorkers }) => prestartWorkers()),
     preloadCode('/tabs/[...ticket]'),
     preloadCode('/r/[code]'),
   ]);

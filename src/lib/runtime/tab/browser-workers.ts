@@ -28,4 +28,21 @@ const programs: Readonly<Record<WorkerKind, () => Worker>> = {
     ),
 };
 
-export const startWorker = (program: WorkerKind): Worker => programs[program]();
+/** Workers that have been started ahead of their use. A worker does nothing until its first message. */
+const spares = new Map<WorkerKind, Worker>();
+
+/** Starts the workers of one member now, so that its cluster need not wait until they have loaded their programs. */
+export function prestartWorkers(): void {
+  for (const program of ['clock', 'replica', 'client'] as const) {
+    const worker = spares.get(program) ?? programs[program]();
+    spares.set(program, worker);
+    // The worker's owner replaces this handler.
+    worker.onerror = () => spares.delete(program);
+  }
+}
+
+export function startWorker(program: WorkerKind): Worker {
+  const worker = spares.get(program) ?? programs[program]();
+  spares.delete(program);
+  return worker;
+}

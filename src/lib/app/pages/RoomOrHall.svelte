@@ -95,6 +95,7 @@
   {const mayWipe = $derived(!watching && app.screens.chosen === 0)}
   {#if isStarting}
     <StartingReplicas
+      step="connecting"
       awaitedTabs={app.tabs.awaitedTabs}
       isOpenerSilent={app.tabs.opener.isSilent}
       onShowLobby={screen.view?.header.facilitator ? () => app.tabs.showLobby() : null}

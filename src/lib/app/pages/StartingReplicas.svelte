@@ -2,7 +2,11 @@
   import Wordmark from '#ui/base/kit/graphics/Wordmark.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
+  const steps = ['loading', 'entering', 'connecting'] as const;
+
   interface Props {
+    /** What this tab does now. */
+    readonly step: (typeof steps)[number];
     /** How many tabs have not connected yet. */
     readonly awaitedTabs?: number;
     /** Whether the tab that opened this one has stopped answering. */
@@ -10,7 +14,7 @@
     /** Goes on without that tab; `null` if this tab cannot start a cluster. */
     readonly onShowLobby?: (() => void) | null;
   }
-  const { awaitedTabs = 0, isOpenerSilent, onShowLobby = null }: Props = $props();
+  const { step, awaitedTabs = 0, isOpenerSilent, onShowLobby = null }: Props = $props();
   const status = $derived.by(() => {
     if (isOpenerSilent)
       return 'The tab that opened this one does not answer. If it is still open, the browser has probably frozen it: switch to that tab to wake it.';
@@ -25,7 +29,12 @@
     <Wordmark />
     <h1>Starting the replicas…</h1>
     <p class={{ soft: !isOpenerSilent }} role="status"><Text value={status} /></p>
-    <progress aria-label="Starting"></progress>
+    <!-- A bar without a value moves in every frame, which takes processor time from the start. -->
+    <progress
+      aria-label="Starting"
+      max={steps.length + 1}
+      value={steps.indexOf(step) + 1}
+    ></progress>
     {#if isOpenerSilent && onShowLobby}
       <button type="button" onclick={onShowLobby}>Go on without it</button>
     {/if}

@@ -68,7 +68,10 @@
   </Page>
 {:else if isOnItsWay}
   <DocumentTitle title="Starting the replicas" />
-  <StartingReplicas isOpenerSilent={app?.tabs.opener.isSilent ?? false} />
+  <StartingReplicas
+    step={app?.busy ? 'entering' : 'loading'}
+    isOpenerSilent={app?.tabs.opener.isSilent ?? false}
+  />
 {:else}
   <Page
     title="This tab has no room"

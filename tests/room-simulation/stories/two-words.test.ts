@@ -23,7 +23,13 @@ import {
   traceOn,
   viewOf,
 } from './helpers/screen.ts';
-import { expectOnScreens, expectWithin, inOrderedRoom, waitFor } from './helpers/story.ts';
+import {
+  screenWaitMsMax,
+  expectOnScreens,
+  expectWithin,
+  inOrderedRoom,
+  waitFor,
+} from './helpers/story.ts';
 
 const words: LieWords = ['gnocchi', 'falafel'];
 const [first, second] = words;
@@ -317,6 +323,7 @@ test.each([
     await waitFor(room, 5_000, () => watcher.view?.forensics);
     for (const one of seated) mislabel(one, where);
     tell(liar, peopleExcept(seated, liar).slice(0, 1));
+    await waitFor(room, screenWaitMsMax, () => proofOn(watcher));
     await room.pass(5_000);
     expect(proofOn(watcher)).toEqual(proof);
     // A latecomer gets no trace of the proposal that lost.

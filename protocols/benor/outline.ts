@@ -92,6 +92,7 @@ export const benOrOutline: BuiltInOutline<BenOrMessage, BenOrState, BenOrNote> =
   // Fewer than three tolerate no crash.
   votersMin: 3,
   votersMax,
+  timeouts: [timers.status],
   quorum,
   switches,
   repliesNeeded: (n, enabled) => (modelOf(enabled) === 'crash' ? 1 : faultsOf(n, 'byzantine') + 1),

@@ -72,6 +72,7 @@ export const commonCoinOutline: BuiltInOutline<CoinMessage, CoinState, CoinNote>
   accountability,
   votersMin: 4,
   votersMax: limits.votersMax,
+  timeouts: [timers.again],
   quorum,
   switches: [manualSharesSwitch, fixedCoinsSwitch, noConfSwitch],
   repliesNeeded: sharesNeeded,

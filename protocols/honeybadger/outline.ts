@@ -104,6 +104,7 @@ export const honeyBadgerOutline: BuiltInOutline<BadgerMessage, BadgerState, Badg
   votersMax: limits.votersMax,
   // The messages of a slot grow with n³, and fill the Wi-Fi.
   phonesMax: 16,
+  timeouts: [resendTimer],
   quorum: (n) => n - faultsTolerated(n),
   // A command may wait for two slots. Each waits for the slowest of n agreements, whose number of rounds is random.
   tailLatencyTicks: ({ flightTicks }) => 100 * flightTicks,

@@ -218,7 +218,7 @@ function variantOutline(name: string, title: string, options: VariantOptions): H
     votersMin: 4,
     votersMax: limits.votersMax,
     quorum: byzantineQuorum,
-    timeouts: [timers.view],
+    timeouts: [timers.view, timers.fetch, timers.laggards],
     outageDelayTicks: (outage) => outageWaitTicks(outage, commitRule),
     turnsPerWrite: (enabled) => turnsPerWrite(enabled, commitRule),
     leadersInARow: (enabled) => leadersInARow(enabled, commitRule),

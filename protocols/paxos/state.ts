@@ -4,6 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
 import {
   commitNoticeTimer,
+  heartbeatTimer,
   leaseTimer,
   type Effect,
   type Ticks,
@@ -271,7 +272,7 @@ export const timers = {
   election: 'election',
   /** Leader stickiness: while this timer runs, the replica supports no rival of its leader (MP10). */
   leaderHeard: 'leader heard',
-  heartbeat: 'heartbeat',
+  heartbeat: heartbeatTimer,
   checkQuorum: 'check quorum',
   commitNews: commitNoticeTimer,
   lease: leaseTimer,

@@ -143,6 +143,8 @@ export const pbftOutline: BuiltInOutline<PbftMessage, PbftState, PbftNote> = {
     timers.newView,
     timers.viewChange,
     timers.batches,
+    timers.status,
+    timers.fetch,
   ],
   switches,
   backupsWatchRequests: true,

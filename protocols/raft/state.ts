@@ -2,7 +2,12 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import { commitNoticeTimer, leaseTimer, type Effect } from '#protocols/shared/contract/replica.ts';
+import {
+  commitNoticeTimer,
+  heartbeatTimer,
+  leaseTimer,
+  type Effect,
+} from '#protocols/shared/contract/replica.ts';
 import { stopReasonWrite } from '#protocols/shared/log/durable.ts';
 import {
   type Configuration,
@@ -247,7 +252,7 @@ export function startSnapshotTransfer(progress: Progress, snapshot: Snapshot): v
 
 export const timers = {
   election: 'election',
-  heartbeat: 'heartbeat',
+  heartbeat: heartbeatTimer,
   commitNews: commitNoticeTimer,
   /** This timer runs after each message of the leader. Meanwhile a follower does not help to depose it (R24). */
   leaderHeard: 'leader heard',

@@ -126,7 +126,7 @@ export const tendermintOutline: BuiltInOutline<TendermintMessage, TendermintStat
     votersMin: 4,
     votersMax: limits.votersMax,
     quorum: byzantineQuorum,
-    timeouts: roundSteps,
+    timeouts: [...roundSteps, statusTimer],
     switches: [],
     outageDelayTicks: outageWaitTicks,
     // Among f + 1 equal replies, at least one is from an honest replica.

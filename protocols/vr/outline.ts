@@ -117,7 +117,7 @@ export const vrOutline: BuiltInOutline<VrMessage, VrState, VrNote> = {
   votersMin: 1,
   votersMax: limits.votersMax,
   quorum: majority,
-  timeouts: [timers.patience, timers.checkQuorum],
+  timeouts: [timers.patience, timers.repeat, timers.checkQuorum],
   outageDelayTicks: waitTicks,
   switches: [memoryOnlySwitch],
   repliesNeeded: () => 1,

@@ -2,7 +2,12 @@
 import type { ClientRequest } from '#protocols/shared/contract/service/client.ts';
 import type { ClientId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaContext } from '#protocols/shared/contract/protocol.ts';
-import { commitNoticeTimer, type Effect, type Write } from '#protocols/shared/contract/replica.ts';
+import {
+  commitNoticeTimer,
+  heartbeatTimer,
+  type Effect,
+  type Write,
+} from '#protocols/shared/contract/replica.ts';
 import type { Switch } from '#protocols/shared/contract/switches.ts';
 import type { LogCopy } from '#protocols/shared/log/catching-up.ts';
 import { stopReasonWrite } from '#protocols/shared/log/durable.ts';
@@ -176,7 +181,7 @@ export const timers = {
   patience: 'patience',
   /** Retransmits unanswered messages. */
   repeat: 'repeat',
-  heartbeat: 'heartbeat',
+  heartbeat: heartbeatTimer,
   commitNews: commitNoticeTimer,
   checkQuorum: 'check quorum',
 } as const;

@@ -62,7 +62,7 @@ export const zabOutline: BuiltInOutline<ZabMessage, ZabState, ZabNote> = {
   votersMin: 1,
   votersMax: limits.votersMax,
   quorum: majority,
-  timeouts: ['election', 'quorum'],
+  timeouts: ['election', 'retry', 'quorum'],
   switches: [],
   repliesNeeded: () => 1,
   readModes: () => readModes,

@@ -178,7 +178,7 @@ test('a run of a slow room says what was slow', async () => {
     () => undefined,
   );
   expect(headlineOf(present(moments.at(-1)).picture).reason).toMatch(
-    /The network needs 2\.\d s for a round trip/,
+    /The network needs up to 2\.\d s for a round trip/,
   );
 });
 

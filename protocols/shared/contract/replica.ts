@@ -74,6 +74,8 @@ export const leaseTimer = 'lease';
 
 /** The timer after which a leader announces a commit in a message of its own. It may expire late. */
 export const commitNoticeTimer = 'commit news';
+/** The timer of a leader's heartbeats. In a slow room it runs longer, but well within the shortest election timeout. */
+export const heartbeatTimer = 'heartbeat';
 /** The host lets this timer expire when a lie with words begins, because an idle replica takes no step. Cores ignore it. */
 export const lieStartTimer = 'byzantine start';
 /**

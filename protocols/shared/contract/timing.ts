@@ -59,6 +59,10 @@ export function stretchFor(delayMs: number, { electionTicksMin }: Timing): numbe
   return Math.ceil(Math.min(delaysPerTimeout * delayMs, stretchedMsMax) / electionTicksMin);
 }
 
+/** A delay that is at most as long as any that causes `stretch`; 0 if nothing is stretched. */
+export const delayBehind = (stretch: TimeoutStretch, { electionTicksMin }: Timing): number =>
+  (((stretch ?? 1) - 1) * electionTicksMin) / delaysPerTimeout;
+
 /** After this long without a reset, in ms, an election timer shows that heartbeats are missing. */
 export const heartbeatsMissedMs = ({ heartbeatTicks }: Timing): number => 2 * heartbeatTicks;
 

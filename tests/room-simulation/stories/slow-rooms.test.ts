@@ -8,6 +8,8 @@ import { median } from '../../bench/core/measure.ts';
 import { present } from '../../setup/present.ts';
 import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
 import { headlineOn } from '../fuzzer/headline-check.ts';
+import { SimulatedRoom } from '../simulated-room.ts';
+import { venues } from '../world/venue.ts';
 import { crashLeader, watchLeader, writeTimes } from '../venue/situations.ts';
 import { performAction, press, storeValue, writeKey } from './helpers/actions.ts';
 import { peopleInGroup, splitIntoGroups } from './helpers/groups.ts';
@@ -21,7 +23,7 @@ import {
   waitForLeader,
 } from './helpers/screen.ts';
 import { movableDevices, roundTrips, stalls } from './helpers/slowness.ts';
-import { expectText, expectWithin, inRoom, waitFor } from './helpers/story.ts';
+import { expectText, expectWithin, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 
 const troubles = { stalls: stalls(4_000), 'round trips': roundTrips(3_000) };
 const fourSeats = (more = {}) => ({ pace: 'automatic', people: movableDevices(4), ...more });
@@ -72,6 +74,28 @@ if (isFullSize) {
     },
   );
 
+  test('a class whose own traces congest its Wi-Fi sends fewer, and gets its answers', () =>
+    SimulatedRoom.play(
+      1,
+      async (room) => {
+        await room.start({
+          protocol: 'raft',
+          pace: 'automatic',
+          switches: [],
+          bots: 0,
+          people: plainDevices(13),
+        });
+        await writeKey(room, room.founder, 'before');
+        const { air } = room.world.accessPointAt(0);
+        const carry = air.carry.bind(air);
+        // 30 kB/s are left, about half of what the class sends at rest.
+        air.carry = (bytes, done) => carry(50 * bytes, done);
+        await room.pass(90_000);
+        expect(median(await writeTimes(room, room.people[5], 5))).toBeLessThan(10_000);
+      },
+      venues.classroom,
+    ));
+
   test('a slow group keeps its store, also when it is healed', () =>
     inRoom(
       async (room) => {
@@ -105,7 +129,7 @@ test('screens say what is slow, and forecasts follow the timeouts', () =>
 
     end = roundTrips(2_000)(room, room.people);
     const network =
-      /The network needs 2\.\d s for a round trip, so the timeouts are 6 times as long\.$/;
+      /The network needs up to 2\.\d s for a round trip, so the timeouts are 6 times as long\.$/;
     await expectText(room, reasonOn(ana), network, 40_000);
     const leader = await waitForLeader(room, room.people);
     const context = { self: sessionOf(leader).id, summary: replicaSummaryOf(leader) };

@@ -1,6 +1,6 @@
 /** A host in a slow room. Its core has a timeout of 1,000 ticks and a lease of 900; a stall is 300 ticks. */
 import { expect, test } from 'vitest';
-import { leaseTimer } from '#protocols/shared/contract/replica.ts';
+import { heartbeatTimer, leaseTimer } from '#protocols/shared/contract/replica.ts';
 import { delayMsMax } from '#protocols/shared/contract/timing.ts';
 import { TestHostEnvironment } from './test-environment.ts';
 
@@ -25,6 +25,13 @@ test('[K31] a stretch lengthens a timeout, and never a lease', () => {
     [leaseTimer, 900],
     ['election', 4_000],
   ]);
+});
+
+test('heartbeats get rarer, but stay within the timeout of a follower that has not stretched', () => {
+  const heartbeat = { type: 'setTimer', timer: heartbeatTimer, ticksMin: 50, ticksMax: 50 };
+  const world = new TestHostEnvironment(({ type }) => (type === 'start' ? [heartbeat] : []));
+  world.host.stretchTimeouts(20);
+  expect(run(world.start(), 1_000)).toEqual([[heartbeatTimer, 200]]);
 });
 
 test.each([

@@ -16,6 +16,7 @@ import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import {
   commitNoticeTimer,
+  heartbeatTimer,
   leaseTimer,
   lieCheckTimer,
   lieStartTimer,
@@ -423,13 +424,8 @@ export class ReplicaHost<M, S, N> {
         return effect;
       }
       case 'setTimer': {
-        const { timer, ticksMin, ticksMax } = effect;
-        const drawn = timer === lieCheckTimer ? 0 : this.#environment.random();
-        const stretch = this.#stretch ?? 1;
-        const factor = stretch > 1 && isAmong(timer, this.#options.timeouts) ? stretch : 1;
-        const isDelayed = timer === commitNoticeTimer && this.#options.isUnderLoad?.();
-        const delay = isDelayed ? commitNoticeDelayTicks : 0;
-        const ticks = factor * (ticksMin + (drawn % (ticksMax - ticksMin + 1))) + delay;
+        const { timer } = effect;
+        const ticks = this.#durationOf(effect);
         this.#timers.set(timer, this.#time.now(), ticks);
         return { type: 'setTimer', timer, ticks };
       }
@@ -448,6 +444,18 @@ export class ReplicaHost<M, S, N> {
       case 'note':
         return effect;
     }
+  }
+
+  #durationOf({ timer, ticksMin, ticksMax }: Extract<Effect<M, N>, { type: 'setTimer' }>): Ticks {
+    const { timeouts, stallTicks, isUnderLoad } = this.#options;
+    const drawn = timer === lieCheckTimer ? 0 : this.#environment.random();
+    const ticks = ticksMin + (drawn % (ticksMax - ticksMin + 1));
+    if (timer === commitNoticeTimer && isUnderLoad?.()) return ticks + commitNoticeDelayTicks;
+    const stretch = this.#stretch ?? 1;
+    if (stretch === 1 || isAmong(timer, timeouts)) return stretch * ticks;
+    if (timer !== heartbeatTimer) return ticks;
+    // Fewer heartbeats relieve a congested network. They must still satisfy a follower that has not stretched.
+    return Math.max(ticks, Math.min(stretch * ticks, Math.floor((2 * stallTicks) / 3)));
   }
 
   #pendingSendsContext(): PendingSendsContext<M> {

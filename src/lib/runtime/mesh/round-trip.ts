@@ -7,6 +7,7 @@ const samplesMax = 3;
 export class RoundTripMeter {
   #ping: { readonly id: number; readonly at: number } | null = null;
   #asked = 0;
+  #askedAt = -Infinity;
   /** The newest ping that was answered. */
   #answered = 0;
   /** When the link was made, or last measured. */
@@ -51,7 +52,8 @@ export class RoundTripMeter {
   /** Notes that a ping is sent. Returns its number. */
   ask(): number {
     const id = ++this.#asked >>> 0;
-    if (!this.#isMeasuring) this.#ping = { id, at: this.clock.now() };
+    this.#askedAt = this.clock.now();
+    this.#ping ??= { id, at: this.#askedAt };
     return id;
   }
 
@@ -70,8 +72,8 @@ export class RoundTripMeter {
     this.#ping = null;
   }
 
-  /** Whether a timed ping still awaits its pong. Later heartbeats must not restart that measurement. */
+  /** Whether a timed ping still awaits its pong. After a long wait another ping is due, which shows if that one is lost. */
   get #isMeasuring(): boolean {
-    return this.#ping !== null && this.pingAgeMs <= meshLimits.downAfterMs;
+    return this.#ping !== null && this.clock.now() - this.#askedAt <= meshLimits.downAfterMs;
   }
 }

@@ -4,6 +4,7 @@
  */
 import { protocolNamed } from '#protocols/registry.ts';
 import { delayMsMax, profiles, stretchFor } from '#protocols/shared/contract/timing.ts';
+import { meshLimits } from '#runtime/mesh/limits.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { DelayReport, TabLagReport } from '../messages.ts';
 import type { RoomSession } from '../session.ts';
@@ -20,6 +21,13 @@ const stepMs = 250;
 
 interface RememberedDelay extends DelayReport {
   readonly until: number;
+}
+
+/** The delay of a link, unless that is an outage. A link that delivers while a ping waits is congested, and not dead. */
+function provenDelayOf({ state, roundTripMs, waitedMs }: LinkStatus): number {
+  const isCongested = state === 'up' && waitedMs > meshLimits.suspectAfterMs;
+  const tripMs = roundTripMs !== null && roundTripMs <= delayMsMax ? roundTripMs : 0;
+  return Math.max(tripMs, isCongested ? Math.min(waitedMs, delayMsMax) : 0);
 }
 
 export class TimeoutStretcher {
@@ -66,12 +74,9 @@ export class TimeoutStretcher {
     const now = this.#session.clock.now();
     this.#delays = this.#delays.filter(({ until }) => until > now);
     this.#note('device', this.#newStallMs());
-    this.#note(
-      'links',
-      this.#quorumMs(({ roundTripMs }) => roundTripMs ?? 0),
-    );
+    this.#note('links', this.#quorumMs(provenDelayOf));
     const waitedMs = this.#quorumMs((link) => link.waitedMs);
-    // A wait is remembered only once it has ended, because the others may be gone.
+    // A wait for silent peers is remembered only once it has ended, because they may be gone.
     if (waitedMs < this.#waitedMs) this.#note('links', this.#waitedMs);
     this.#waitedMs = waitedMs;
     return waitedMs > delayMsMax ? 0 : waitedMs;

@@ -19,7 +19,7 @@ import { progressOf, type ProgressReport } from './progress.ts';
 
 /**
  * If no batch comes for this long, in ms, the page sends the machine report on its own. A running replica publishes a
- * batch every 2 s.
+ * batch every 2 s. The delay that it has reported adds to both, and screens allow for it.
  */
 const overdueMs = 2_500;
 /** Unchanged progress is repeated with the first batch after this long, in ms: a search for a fork retries by it. */
@@ -149,12 +149,15 @@ export class TraceSender {
   }
 
   #expectNextBatch(): void {
-    const { clock, reporter } = this.#session;
+    const { clock, reporter, stretcher } = this.#session;
     this.cancelTimer();
-    this.#overdue = clock.setTimeout(() => {
-      this.served.clear();
-      reporter.report();
-    }, overdueMs);
+    this.#overdue = clock.setTimeout(
+      () => {
+        this.served.clear();
+        reporter.report();
+      },
+      overdueMs + (stretcher.report?.ms ?? 0),
+    );
   }
 
   cancelTimer(): void {

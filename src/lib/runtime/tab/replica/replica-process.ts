@@ -375,6 +375,7 @@ export class ReplicaProcess {
         running.storage.setFault(message.device.disk);
         return host.setClockRate(message.device.clock.rate);
       case 'stretch':
+        running.feed.followStretch(message.stretch);
         return host.stretchTimeouts(message.stretch);
       case 'campaign':
         return this.#campaign(running);

@@ -1,6 +1,7 @@
 /**
  * Decides when a replica's worker sends its page updates for the screens: the trace, and the replica's copy of the store.
  */
+import type { TimeoutStretch } from '#protocols/shared/contract/timing.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
@@ -120,6 +121,10 @@ export class ScreenUpdateScheduler<M, S, N> {
 
   get #now(): number {
     return Math.floor(this.#options.clock.now());
+  }
+
+  followStretch(stretch: TimeoutStretch): void {
+    this.#trace.stretch = stretch;
   }
 
   #publishStore(): void {

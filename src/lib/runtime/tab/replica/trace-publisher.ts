@@ -10,7 +10,12 @@
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { heartbeatsMissedMs, type Timing } from '#protocols/shared/contract/timing.ts';
+import {
+  delayBehind,
+  heartbeatsMissedMs,
+  type TimeoutStretch,
+  type Timing,
+} from '#protocols/shared/contract/timing.ts';
 import type { ExecutedDigest } from '#runtime/host/executed-digests.ts';
 import type { LogicalClock } from '#runtime/host/logical-clock.ts';
 import { MessageTally } from '#runtime/host/message-tally.ts';
@@ -65,6 +70,8 @@ export const routineTraceEventsMax = 16;
 export class TracePublisher<M, S, N> {
   /** Whether some screen shows all steps, heartbeats too: the wall, or an open inspector. */
   isShownInFull = true;
+  /** In a slow room, a large cluster publishes less often: its traces may be what congests the network. */
+  stretch: TimeoutStretch = null;
   readonly #protocol: ProtocolOutline<M, S, N>;
   readonly #cluster: string;
   /** The number of voters in the latest summary. It can change, because a cluster may grow. */
@@ -104,7 +111,8 @@ export class TracePublisher<M, S, N> {
   dueAfterMs(now: number): number {
     const isNotable = this.#notable.length > 0;
     if (this.#voters > limits.smallRoomMax) {
-      return isNotable ? (this.#voters * 1_000) / batchesPerSecond : regularMs.large;
+      const usualMs = isNotable ? (this.#voters * 1_000) / batchesPerSecond : regularMs.large;
+      return usualMs + delayBehind(this.stretch, this.#timing);
     }
     if (this.isRoutineLoad(now)) return busyMs;
     if (isNotable) return 0;

@@ -1,4 +1,5 @@
 /** What makes a room slow, and how much longer its timeouts are for that. */
+import { delayMsMax } from '#protocols/shared/contract/timing.ts';
 import { isVotingSeat, type SeatDelay, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { ownBotText } from '#runtime/cluster/seat-views.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
@@ -20,12 +21,12 @@ export function describeSlowRoom(seats: readonly SeatView[]): string {
   const ofRoom = roomDelayOf(seats);
   const delay = ofRoom ?? seats.find((seat) => seat.mine && isVotingSeat(seat))?.delay;
   if (!delay) return '';
-  const time = formatDuration(delay.ms);
+  const time = `${delay.ms < delayMsMax ? 'up to' : 'over'} ${formatDuration(delay.ms)}`;
   const effect = `so ${ofRoom ? 'the' : 'its'} timeouts are ${delay.stretch} times as long.`;
   const stalling = seats.filter((seat) => seat.delay?.cause === 'device' && (ofRoom || seat.mine));
   if (stalling.length === 0)
     return `${ofRoom ? 'The network' : 'This device’s network'} needs ${time} for a round trip, ${effect}`;
   if (stalling.every(({ mine, bot }) => mine || bot === ownBotText))
-    return `This device stalls for up to ${time}, ${effect}`;
-  return `Slow devices delay messages by up to ${time}, ${effect}`;
+    return `This device stalls for ${time}, ${effect}`;
+  return `Slow devices delay messages by ${time}, ${effect}`;
 }

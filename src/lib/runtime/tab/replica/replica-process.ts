@@ -272,11 +272,8 @@ export class ReplicaProcess {
       else inbound.receive(from, arrival);
     });
     const parts = { protocol, host, gate, envelopes, requests, environment, storage, feed };
-    const inputs = { inbound, receipts, signer };
-    this.#begin(
-      { ...parts, ...inputs, pool, contents, core, service, recorder, createTwin },
-      durable,
-    );
+    const inputs = { inbound, receipts, signer, pool, contents };
+    this.#begin({ ...parts, ...inputs, core, service, recorder, createTwin }, durable);
   }
 
   #afterStep(running: Running, event: TraceEvent<unknown, unknown>): void {

@@ -247,15 +247,23 @@ function isSameCheckpoint(a: Checkpoint | null, b: Checkpoint | null): boolean {
 }
 
 function writeBlock(out: Writer, block: Block, roster: Roster): void {
-  const { view, height, proposer, justify, batch } = block;
+  const { view, height, proposer, justify, batch, skipped = [] } = block;
   varintCodec.write(out, view);
   varintCodec.write(out, height);
-  // A proposer that is not on the roster is encoded as 0. No replica votes for such a block.
-  varintCodec.write(out, 1 + (roster.voterIndex.get(proposer) ?? -1));
+  writeVoter(out, proposer, roster);
   varintCodec.write(out, justify.view);
   writeHex(out, justify.block);
   varintCodec.write(out, signerBitmap(justify.votes, roster));
   writeBatch(out, batch);
+  for (const turn of skipped) {
+    varintCodec.write(out, turn.view);
+    writeVoter(out, turn.leader, roster);
+  }
+}
+
+/** A replica that is not on the roster is encoded as 0. Nobody votes for a block that names one. */
+function writeVoter(out: Writer, id: ReplicaId, { voterIndex }: Roster): void {
+  varintCodec.write(out, 1 + (voterIndex.get(id) ?? -1));
 }
 
 /** The block of view 0, which nobody proposed. */

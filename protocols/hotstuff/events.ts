@@ -31,6 +31,12 @@ const eventSpecs = {
     'In view {view}, {who} proposes {commands}',
     { decisionFields: ['view'], rule: 'H1' },
   ),
+  stoodIn: event(
+    'plain',
+    { view: number, leader: replica },
+    '{who} leads view {view} in place of {leader}, who has missed a turn',
+    { decisionFields: ['view'], rule: 'C35' },
+  ),
   proposalRefused: event(
     'warning',
     {
@@ -42,6 +48,7 @@ const eventSpecs = {
         'no-certificate': 'its certificate is invalid',
         'unproven-view': 'nothing proves that the previous view ended',
         'second-block': 'it already proposed another in that view',
+        'wrong-skip': 'its list of failed leaders is false',
       }),
     },
     '{who} refuses the block of {from} for view {view}: {reason}',
@@ -52,6 +59,7 @@ const eventSpecs = {
         'no-certificate': 'H3',
         'unproven-view': 'C8',
         'second-block': 'H1',
+        'wrong-skip': 'C35',
       },
     },
   ),

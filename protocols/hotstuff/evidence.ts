@@ -28,8 +28,8 @@ import {
   type Vote,
   voteSchema,
 } from './messages.ts';
-import { certificateFormOf, leaderRotationOf, settingOf } from './setting.ts';
-import { leaderOf } from './rules.ts';
+import { certificateFormOf, optionsOf, settingOf } from './setting.ts';
+import { mayLead } from './rules.ts';
 import {
   type CommitRule,
   tallyKey,
@@ -186,17 +186,15 @@ const unjustifiedProposal: Offence = {
   },
 };
 
-/** With round-robin leaders, the view alone determines the leader, so a proposal by anyone else is evidence (H1). */
+/** By round robin, a proposal shows whether its signer may lead: by its view, and by whom it stands in for (H1, C35). */
 const proposalByNonLeader: Offence = {
   id: 'E13',
   title: 'a proposal in a view of another leader',
   provenClaim(parts, { voters, switches }) {
     const [part] = parts;
-    const rotation = leaderRotationOf(switches);
     if (parts.length !== 1 || part?.body.kind !== 'PROPOSAL') return null;
-    if (rotation.type === 'reputation') return null;
+    if (mayLead(part.signer, part.body, settingOf(voters, optionsOf(switches)))) return null;
     const { view, block } = part.body;
-    if (part.signer === leaderOf(view, null, settingOf(voters, { rotation }))) return null;
     return `proposed ${short(block)} in view ${view}, which another leads`;
   },
 };

@@ -16,7 +16,10 @@ const diemV4Paper: UsageCitation = {
 const backoffRemark =
   'A timeout grows to at most 32 times its usual length, so progress needs delays below a known bound.';
 
-const pacemakerRemark = `As in the paper, a replica that gives up a view can tell only the next leader: new rooms have the option “Linear view change”. The paper leaves open how replicas reach the same view. So these rules are Synod’s: a quorum of signed timeouts ends a view, the timer is short and fixed, and a timeout goes to all if its collector fails. Without the option, each timeout goes to all at once, as in Diem: 144 messages among 13 replicas if one is down. Only the number of messages is linear. The bytes stay quadratic without aggregate signatures, because each message carries a certificate that lists its votes. ${backoffRemark}`;
+const skippingRemark =
+  'New rooms also have Synod’s option “Skip failed leaders”: after a leader’s view has failed, others take its turns until it is back. With leaders by reputation it waits 2n views, even if it votes. Liars that do propose can still make the views of others fail. So after 2n views without a commit, all lead in turn again.';
+
+const pacemakerRemark = `As in the paper, a replica that gives up a view can tell only the next leader: new rooms have the option “Linear view change”. The paper leaves open how replicas reach the same view. So these rules are Synod’s: a quorum of signed timeouts ends a view, the timer is short and fixed, and a timeout goes to all if its collector fails. Without the option, each timeout goes to all at once, as in Diem: 144 messages among 13 replicas if one is down. Only the number of messages is linear. The bytes stay quadratic without aggregate signatures, because each message carries a certificate that lists its votes. ${skippingRemark} ${backoffRemark}`;
 
 export const hotStuffGuide: Guide = {
   overview:
@@ -71,7 +74,7 @@ export const jolteonGuide: Guide = {
       sources: [{ title: 'Glossary of Aptos', url: 'https://aptos.dev/network/glossary' }],
     },
   ],
-  usesRemark: `Each replica sends its timeout to all, as in the paper: 144 messages among 13 replicas if one is down. So Jolteon has no option “Linear view change”. ${backoffRemark}`,
+  usesRemark: `Each replica sends its timeout to all, as in the paper: 144 messages among 13 replicas if one is down. So Jolteon has no option “Linear view change”. ${skippingRemark} ${backoffRemark}`,
 };
 
 export const basicHotStuffGuide: Guide = {

@@ -6,6 +6,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { delayBoundOf, type Timing } from '#protocols/shared/contract/timing.ts';
 import type { HotStuffMessage, Vote } from './messages.ts';
+import { viewsPerRound } from './setting.ts';
 import { currentLeader, type HotStuff, type HotStuffState, otherVoters } from './state.ts';
 
 /** How many views a replica keeps Diem's pacemaker after it has given up on a leader that was only slow. */
@@ -97,8 +98,7 @@ export function clearSuspicion(
 /** The collector of this view's timeouts: the next leader that is not suspected (C31). `null` if there is none. */
 export function timeoutCollector(hotStuff: HotStuff): ReplicaId | null {
   const { view, setting, suspects } = hotStuff.state;
-  const viewsLed = setting.rotation.type === 'round-robin' ? setting.rotation.views : 1;
-  for (let ahead = 1; ahead <= viewsLed * setting.voters.length; ahead++) {
+  for (let ahead = 1; ahead <= viewsPerRound(setting); ahead++) {
     const leader = expectedLeader(hotStuff, view + ahead);
     if (!suspects.has(leader)) return leader;
   }

@@ -26,6 +26,8 @@ export interface Proposal {
   readonly justifyView: number;
   /** The view of the highest certificate that the accompanying TC names; 0 without a TC. */
   readonly highView: number;
+  /** Set if the signer leads in place of this replica, whose turn it is by round robin (C35). */
+  readonly standsInFor?: ReplicaId;
 }
 
 /**
@@ -83,6 +85,14 @@ export interface Block {
   /** The checkpoint that the block's voters vouch for; `null` before the first. */
   readonly checkpoint: Checkpoint | null;
   readonly batch: Batch;
+  /** The leaders that the views on this block skip, the oldest failure first (C35). Absent if there are none. */
+  readonly skipped?: readonly FailedTurn[];
+}
+
+/** A view without a block in the chain, and the replica that should have proposed it. */
+export interface FailedTurn {
+  readonly view: number;
+  readonly leader: ReplicaId;
 }
 
 /** The certificates that let a lagging replica jump to the sender's view (C23). */
@@ -226,6 +236,7 @@ export const proposalSchema: v.GenericSchema<unknown, Proposal> = v.strictObject
   block: digestSchema,
   justifyView: integerSchema,
   highView: integerSchema,
+  standsInFor: v.exactOptional(replicaIdSchema),
 });
 
 const phaseSchema = v.picklist(['generic', 'prepare', 'pre-commit', 'commit']);
@@ -257,6 +268,8 @@ export const certificateSchema: v.GenericSchema<unknown, Certificate> = v.strict
 export const timeoutCertificateSchema: v.GenericSchema<unknown, TimeoutCertificate> =
   perVoterSchema(signedSchema(timeoutSchema));
 
+const failedTurnSchema = v.strictObject({ view: viewSchema, leader: replicaIdSchema });
+
 export const blockSchema: v.GenericSchema<unknown, Block> = v.strictObject({
   view: viewSchema,
   height: viewSchema,
@@ -264,6 +277,7 @@ export const blockSchema: v.GenericSchema<unknown, Block> = v.strictObject({
   justify: certificateSchema,
   checkpoint: v.nullable(checkpointSchema),
   batch: batchSchema,
+  skipped: v.exactOptional(v.pipe(perVoterSchema(failedTurnSchema), v.minLength(1))),
 });
 
 const syncInfoSchema: v.GenericSchema<unknown, SyncInfo> = v.strictObject({

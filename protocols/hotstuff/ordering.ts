@@ -33,7 +33,7 @@ import {
   type TimeoutCertificate,
   type Vote,
 } from './messages.ts';
-import { leaderOf, replacesVote } from './rules.ts';
+import { leaderOf, mayLead, replacesVote } from './rules.ts';
 import {
   currentLeader,
   updateHead,
@@ -69,6 +69,7 @@ export function proposeIfDue(hotStuff: HotStuff): void {
   const batch = nextBatchOn(parent, hotStuff);
   if (batch.length === 0 && !rules.needsEmptyBlock(parent, state)) return;
 
+  const skipped = rules.turnsToSkip(parent, state);
   const block: Block = {
     view,
     height: parent.height + 1,
@@ -76,12 +77,19 @@ export function proposeIfDue(hotStuff: HotStuff): void {
     justify: state.highQC,
     checkpoint: checkpointFor(parent, hotStuff),
     batch,
+    ...(skipped.length > 0 && { skipped }),
   };
   const digest = digestOf(block, setting);
-  const body = proposalFor(block, digest, state.highTC);
+  const inTurn = leaderOf(view, null, setting);
+  const isStandIn = setting.rotation.type === 'round-robin' && inTurn !== self;
+  const body = {
+    ...proposalFor(block, digest, state.highTC),
+    ...(isStandIn && { standsInFor: inTurn }),
+  };
   state.proposedView = view;
   hotStuff.effects.push({ type: 'persist', writes: [proposalWrite(body)] });
   addBlock(hotStuff, block, { parent, digest });
+  if (isStandIn) note(hotStuff, { note: 'stoodIn', view, leader: inTurn });
   note(hotStuff, { note: 'proposed', view, commands: batch.length });
   sendProposal(hotStuff, body, block);
 }
@@ -134,6 +142,9 @@ function processProposal(hotStuff: HotStuff, message: ProposalMessage): void {
   if (!rules.mayExtend(parent, block, state.setting)) {
     return refuseProposal(hotStuff, statement, 'not-leader');
   }
+  if (!rules.maySkip(parent, block, state.setting)) {
+    return refuseProposal(hotStuff, statement, 'wrong-skip');
+  }
   const isCurrent = block.view === state.view;
   if (isCurrent && state.firstProposal) {
     if (state.firstProposal.digest !== digest) refuseProposal(hotStuff, statement, 'second-block');
@@ -149,9 +160,7 @@ function processProposal(hotStuff: HotStuff, message: ProposalMessage): void {
 function suspendProposal({ state }: HotStuff, message: ProposalMessage): void {
   const { statement, block, tc, decided } = message;
   const { setting, view, suspendedProposal } = state;
-  const mayLead =
-    setting.rotation.type === 'reputation' || leaderOf(view, null, setting) === statement.signer;
-  if (block.view !== view || !mayLead) return;
+  if (block.view !== view || !mayLead(statement.signer, statement.body, setting)) return;
   if (suspendedProposal) return;
   state.suspendedProposal = { statement, block, tc, decided, isRelayed: false };
 }

@@ -49,13 +49,7 @@ import {
   updateLaggardTimer,
   updateViewTimer,
 } from './pacemaker.ts';
-import {
-  certificateFormOf,
-  type HotStuffOptions,
-  leaderRotationOf,
-  pacemakerOf,
-  settingOf,
-} from './setting.ts';
+import { type HotStuffOptions, optionsOf, settingOf } from './setting.ts';
 import type { Rules } from './rules.ts';
 import {
   lastEndedView,
@@ -75,12 +69,7 @@ export function createReplica(
   options: Partial<HotStuffOptions> = {},
 ): Replica<HotStuffMessage, HotStuffState, HotStuffNote> {
   const { voters, switches } = context;
-  const switchOptions = {
-    rotation: leaderRotationOf(switches),
-    pacemaker: pacemakerOf(switches),
-    certificates: certificateFormOf(switches),
-  };
-  const state = initialState(context, settingOf(voters, { ...switchOptions, ...options }));
+  const state = initialState(context, settingOf(voters, { ...optionsOf(switches), ...options }));
   // The rules are copied, because in a bundle each access to a module's namespace calls a getter.
   const hotStuff: HotStuff = { state, context, rules: { ...rules }, effects: [] };
   let hasStarted = false;

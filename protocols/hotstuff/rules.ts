@@ -24,12 +24,20 @@ import {
   ancestorAt,
   type Node,
 } from './certificates.ts';
-import { stateDigest, quorumOf, type Setting, weakQuorumOf } from './setting.ts';
+import {
+  stateDigest,
+  quorumOf,
+  type Setting,
+  viewsPerRound,
+  viewsPerTurn,
+  weakQuorumOf,
+} from './setting.ts';
 import type { ProposalRefusal } from './events.ts';
 import {
   type Block,
   type Certificate,
   type Checkpoint,
+  type FailedTurn,
   highQCViewOf,
   type Phase,
   type Proposal,
@@ -221,8 +229,9 @@ export function reasonToRefuseProposal(
     endingQC?.view === view - 1 &&
     endsView(endingQC) &&
     (endingQC === block.justify || isCertificate(endingQC, setting));
-  // With reputation, a liar could otherwise show a decision, and choose an old parent that makes it the leader (C28).
-  const mayUseParent = setting.rotation.type === 'round-robin' || block.justify.view === view - 1;
+  // A liar could otherwise show a decision, and choose an old parent that makes it the leader (C28, C35).
+  const isLeaderFixed = setting.rotation.type === 'round-robin' && !setting.skipsFailedLeaders;
+  const mayUseParent = isLeaderFixed || block.justify.view === view - 1;
   if (isEndedByCertificate && mayUseParent) return null;
   const isEndedByTimeouts = tc !== null && viewEndedBy(tc, block.justify, setting) === view - 1;
   return isEndedByTimeouts ? null : 'unproven-view';
@@ -290,8 +299,7 @@ function countTimeouts(view: number, timeouts: ReadonlyMap<ReplicaId, Signed<Tim
  */
 export function backoffFactor({ failedViewCount, setting }: HotStuffState): number {
   const { rotation, voters } = setting;
-  const viewsLed = rotation.type === 'round-robin' ? rotation.views : 1;
-  const viewsPerDoubling = faultsTolerated(voters.length) * (viewsLed + 1) + 1;
+  const viewsPerDoubling = faultsTolerated(voters.length) * (viewsPerTurn(rotation) + 1) + 1;
   return 2 ** Math.min(Math.floor(failedViewCount / viewsPerDoubling), timerDoublingsMax);
 }
 
@@ -310,7 +318,7 @@ export function execute(service: Service, request: ClientRequest, index: number)
   return service.execute(request, index);
 }
 
-// Leader election: a function of the view and of the certified chain (C28).
+// Leader election: a function of the view and of the certified chain (C28, C35).
 
 /**
  * - `round-robin`: each replica leads `views` views in a row
@@ -325,37 +333,65 @@ type LeaderSetting = Pick<Setting, 'voters' | 'rotation' | 'pacemaker'>;
 /** The leader of `view`, if its block extends `parent`. Without a parent, this is the leader by round robin. */
 export function leaderOf(view: number, parent: Node | null, setting: LeaderSetting): ReplicaId {
   const { voters, rotation } = setting;
-  if (rotation.type === 'round-robin') {
-    return voters[Math.floor(view / rotation.views) % voters.length] as ReplicaId;
-  }
-  const reputable = parent && reputableLeader(view, parent, setting);
-  return reputable ?? (voters[view % voters.length] as ReplicaId);
+  const inTurn = voters[Math.floor(view / viewsPerTurn(rotation)) % voters.length] as ReplicaId;
+  if (!parent) return inTurn;
+  if (rotation.type === 'reputation') return reputableLeader(view, parent, setting) ?? inTurn;
+  if (!isSkipped(inTurn, parent)) return inTurn;
+  // While nothing commits, every other period skips nobody. So liars cannot prevent what the round robin would commit.
+  if (periodsWithoutProgress(view, parent, setting) % 2 === 1) return inTurn;
+  return votersAfter(inTurn, setting).find((id) => !isSkipped(id, parent)) ?? inTurn;
+}
+
+/** Whether some chain could make `signer` the leader of this proposal. No honest replica signs any other (E13). */
+export function mayLead(
+  signer: ReplicaId,
+  { view, standsInFor }: Proposal,
+  setting: Setting,
+): boolean {
+  const inTurn = leaderOf(view, null, setting);
+  if (setting.rotation.type === 'reputation' || signer === inTurn) return true;
+  const standIns = votersAfter(inTurn, setting).slice(0, skippedMax(setting));
+  return standsInFor === inTurn && standIns.includes(signer);
+}
+
+/** All voters in the order of the ring, from the one after `id` on. */
+function votersAfter(id: ReplicaId, { voters }: LeaderSetting): ReplicaId[] {
+  const next = voters.indexOf(id) + 1;
+  return [...voters.slice(next), ...voters.slice(0, next)];
+}
+
+/**
+ * How many periods of two rounds have passed before `view` since the last commit that `parent` proves. Basic HotStuff
+ * needs only one good view, so there they count from `parent`.
+ */
+function periodsWithoutProgress(view: number, parent: Node, setting: LeaderSetting): number {
+  const isChained = parent.block?.justify.phase === 'generic';
+  const lastProgress = isChained ? ancestorAt(parent, parent.committedHeight) : parent;
+  if (!lastProgress) return Infinity;
+  return Math.floor((view - lastProgress.view - 1) / (2 * viewsPerRound(setting)));
 }
 
 /**
  * Leader reputation, after Carousel (Cohen et al., FC 2022). The candidates signed the certificate in `parent`. The
  * last f proposers are left out, so that liars cannot pass the lead among themselves. The first candidate after the
- * parent's proposer leads, and each failed view moves on by one. `null` if round robin must choose.
+ * parent's proposer leads, and each failed view moves on by one. Skipped candidates come last (C35). `null` if round
+ * robin must choose.
  */
 function reputableLeader(view: number, parent: Node, setting: LeaderSetting): ReplicaId | null {
   const { voters } = setting;
   const { block } = parent;
   if (!block || block.justify.view === 0) return null;
-  // Liars choose the signers in their own blocks, so they could prevent the consecutive views that a chain needs for a
-  // commit. Basic HotStuff needs only one good view.
-  const isChained = block.justify.phase === 'generic';
-  const lastProgress = isChained ? ancestorAt(parent, parent.committedHeight) : parent;
-  if (!lastProgress || view - lastProgress.view > 2 * voters.length) return null;
+  // Liars choose the signers in their own blocks, so they could prevent the consecutive views that a commit needs.
+  if (periodsWithoutProgress(view, parent, setting) > 0) return null;
 
-  const hasLongTurns = isChained && setting.pacemaker === 'linear';
+  const hasLongTurns = block.justify.phase === 'generic' && setting.pacemaker === 'linear';
   if (hasLongTurns && view === parent.view + 1 && isAroundRest(parent)) return block.proposer;
 
   const signers = signersOf(block.justify, setting);
   const recentProposers = lastProposers(parent, faultsTolerated(voters.length), hasLongTurns);
-  const next = voters.indexOf(block.proposer) + 1;
-  const candidates = [...voters.slice(next), ...voters.slice(0, next)].filter(
-    (id) => signers.includes(id) && !recentProposers.includes(id),
-  );
+  const candidates = votersAfter(block.proposer, setting)
+    .filter((id) => signers.includes(id) && !recentProposers.includes(id))
+    .sort((a, b) => Number(isSkipped(a, parent)) - Number(isSkipped(b, parent)));
   return candidates[(view - parent.view - 1) % candidates.length] ?? null;
 }
 
@@ -385,6 +421,64 @@ function lastProposers(tip: Node, count: number, hasLongTurns: boolean): Replica
     if (!hasLongTurns || proposer !== proposers.at(-1)) proposers.push(proposer);
   }
   return proposers;
+}
+
+// Failed leaders (C35). Each block lists those that the views on it skip, so all that have the block agree on them.
+
+/** Whether the views on `parent` skip this replica. */
+function isSkipped(id: ReplicaId, { block }: Node): boolean {
+  return block?.skipped?.some(({ leader }) => leader === id) ?? false;
+}
+
+/** The most leaders that a block skips: as many as a quorum can spare. */
+function skippedMax(setting: Setting): number {
+  return setting.skipsFailedLeaders ? setting.voters.length - quorumOf(setting) : 0;
+}
+
+/** With reputation, a failed leader is skipped for so many rounds. Votes cannot end that, since a liar may vote too. */
+const roundsSkipped = 2;
+
+/**
+ * The turns that a block of `view` on `parent` may list: those that the parent lists, and then those of the views
+ * between the two, the latest first. Each leader appears once.
+ */
+function failedTurnsBefore(view: number, parent: Node, setting: Setting): FailedTurn[] {
+  if (!setting.skipsFailedLeaders) return [];
+  const round = viewsPerRound(setting);
+  const turns = (parent.block?.skipped ?? []).filter(
+    (turn) => setting.rotation.type === 'round-robin' || view - turn.view <= roundsSkipped * round,
+  );
+  for (let failed = view - 1; failed > parent.view && failed >= view - round; failed--) {
+    const leader = leaderOf(failed, parent, setting);
+    if (!turns.some((turn) => turn.leader === leader)) turns.push({ view: failed, leader });
+  }
+  return turns;
+}
+
+/** The turns that this replica's block on `parent` lists. By round robin, it leaves out each leader that is back. */
+export function turnsToSkip(parent: Node, state: HotStuffState): FailedTurn[] {
+  const { self, setting, peerViews, timeouts } = state;
+  const isBack = ({ view, leader }: FailedTurn): boolean =>
+    leader === self ||
+    (peerViews.get(leader) ?? 0) > view ||
+    (timeouts.get(leader)?.body.view ?? 0) >= view;
+  return failedTurnsBefore(state.view, parent, setting)
+    .filter((turn) => setting.rotation.type === 'reputation' || !isBack(turn))
+    .slice(0, skippedMax(setting));
+}
+
+/**
+ * A block skips only leaders whose views have failed. By round robin, its proposer may leave out any of them. With
+ * reputation it may not, or liars would give each other their turns back.
+ */
+export function maySkip(parent: Node, { view, skipped = [] }: Block, setting: Setting): boolean {
+  const failed = failedTurnsBefore(view, parent, setting);
+  const due = setting.rotation.type === 'reputation' ? failed.slice(0, skippedMax(setting)) : null;
+  if (skipped.length > skippedMax(setting) || (due && skipped.length < due.length)) return false;
+  const listed = (due ?? failed).filter((turn) =>
+    skipped.some((one) => one.view === turn.view && one.leader === turn.leader),
+  );
+  return listed.length === skipped.length;
 }
 
 // The rules of checkpoints, state transfer and pruning (C14, C15).

@@ -20,7 +20,7 @@ import {
 import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
 import type { Node } from './certificates.ts';
 
-// The optional features (switches) of HotStuff: the pacemaker (C31), the leader rotation (C28), and the form of certificates.
+// The optional features (switches) of HotStuff: the pacemaker (C31), the leaders (C28, C35), and the form of certificates.
 
 /** The number of consecutive views that a steady leader leads. */
 const viewsPerLeader = 4;
@@ -32,6 +32,17 @@ export const linearViewChangeSwitch: Switch = {
     'A timeout goes to one collector, and a dead leader is given up sooner. Otherwise it goes to all, as in Diem.',
   costs:
     'If the collector fails too, the timeouts go to all a little later. Bytes still grow with n².',
+  isOnInRooms: true,
+};
+
+const skipFailedLeadersSwitch: Switch = {
+  name: 'skip-failed-leaders',
+  title: 'Skip failed leaders',
+  benefit:
+    'After a leader’s view has failed, others take its turns until it is back. Otherwise each of its turns costs a timeout.',
+  costs:
+    'The leader depends on the chain. A false claim to stand in for another leader is refused, but convicts nobody.',
+  skipsAbsentLeaders: true,
   isOnInRooms: true,
 };
 
@@ -67,6 +78,7 @@ const aggregatesSwitch: Switch = {
 
 /** The switches of all three variants. */
 export const switches: readonly Switch[] = [
+  skipFailedLeadersSwitch,
   steadyLeadersSwitch,
   reputationSwitch,
   aggregatesSwitch,
@@ -91,12 +103,29 @@ export function leaderRotationOf(enabled: readonly string[] = []): LeaderRotatio
   };
 }
 
+/** A leader keeps its turns whatever becomes of its views, unless the switch that skips it is on. */
+export function skipsFailedLeaders(enabled: readonly string[] = []): boolean {
+  return enabled.includes(skipFailedLeadersSwitch.name);
+}
+
+/** The number of views in a row that each leader has. */
+export function viewsPerTurn(rotation: LeaderRotation): number {
+  return rotation.type === 'round-robin' ? rotation.views : 1;
+}
+
+/** The number of views in which each replica has one turn. */
+export function viewsPerRound({ voters, rotation }: Pick<Setting, 'voters' | 'rotation'>): number {
+  return voters.length * viewsPerTurn(rotation);
+}
+
 export interface Setting {
   /** The voters, in the order of the roster. */
   readonly voters: readonly ReplicaId[];
   /** Each voter's index in `voters`. */
   readonly voterIndex: ReadonlyMap<ReplicaId, number>;
   readonly rotation: LeaderRotation;
+  /** Whether a leader loses turns after its view has failed (C35). */
+  readonly skipsFailedLeaders: boolean;
   readonly pacemaker: Pacemaker;
   readonly certificates: CertificateForm;
   /** K: blocks between two checkpoints (C14). */
@@ -114,13 +143,32 @@ export function settingOf(
   voters: readonly ReplicaId[],
   {
     rotation = { type: 'round-robin', views: 1 },
+    skipsFailedLeaders = false,
     pacemaker = 'diem',
     certificates = 'list',
     checkpointEvery = limits.blocksPerCheckpoint,
   }: Partial<HotStuffOptions>,
 ): Setting {
   const voterIndex = new Map(voters.map((id, index) => [id, index]));
-  return { voters, voterIndex, rotation, pacemaker, certificates, checkpointEvery };
+  return {
+    voters,
+    voterIndex,
+    rotation,
+    skipsFailedLeaders,
+    pacemaker,
+    certificates,
+    checkpointEvery,
+  };
+}
+
+/** The options that these switches choose. */
+export function optionsOf(enabled: readonly string[] = []): Partial<HotStuffOptions> {
+  return {
+    rotation: leaderRotationOf(enabled),
+    skipsFailedLeaders: skipsFailedLeaders(enabled),
+    pacemaker: pacemakerOf(enabled),
+    certificates: certificateFormOf(enabled),
+  };
 }
 
 /** Takes checkpoints as often as the test world asks for snapshots, so that short runs have many. 0: the default. */

@@ -290,11 +290,16 @@ export function viewEntryBlock(state: Readonly<HotStuffState>): Node | null {
   return endingQC === state.highQC ? state.highQCBlock : (state.nodes.get(endingQC.block) ?? null);
 }
 
-/** The leader of the current view; `null` where that depends on a block that is not here yet (C28). */
+/**
+ * The leader of the current view. While the block that decides it is missing, this is `null` with reputation (C28).
+ * The round robin then goes by the newest block, since those that it skips seldom change (C35).
+ */
 export function currentLeader(state: Readonly<HotStuffState>): ReplicaId | null {
   const { view, setting } = state;
-  if (setting.rotation.type === 'round-robin') return leaderOf(view, null, setting);
-  if (missingBlockQC(state)) return null;
+  if (missingBlockQC(state)) {
+    if (setting.rotation.type === 'reputation') return null;
+    return leaderOf(view, state.newestBlocks.at(-1) ?? null, setting);
+  }
   const head = viewEntryBlock(state) ?? state.highQCBlock;
   // In basic HotStuff, a block is certified before its view ends.
   return head?.block?.view === view ? head.block.proposer : leaderOf(view, head, setting);

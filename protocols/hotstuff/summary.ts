@@ -257,19 +257,20 @@ function summarizeVotes(
   return { phase, ...blockRefOf({ view, block }), signers: voterIndicesOf(signers, state) };
 }
 
-/** The leaders from this view on. With reputation, the next one is known only from this view's block. */
+/** The leaders from this view on, if all their views succeed. With reputation, the next one follows from this view's block. */
 function upcomingLeaders(state: ReplicaState): number[] {
   const { view, setting, firstProposal, nodes } = state;
   const indexOf = (id: ReplicaId): number => setting.voters.indexOf(id);
-  if (setting.rotation.type === 'round-robin') {
-    return Array.from({ length: leadersShownMax }, (_, ahead) =>
-      indexOf(leaderOf(view + ahead, null, setting)),
-    );
-  }
   const leader = currentLeader(state);
   if (leader === null) return [];
   const proposed = firstProposal && nodes.get(firstProposal.digest);
-  return (proposed ? [leader, leaderOf(view + 1, proposed, setting)] : [leader]).map(indexOf);
+  const parent = proposed ?? state.highQCBlock ?? state.newestBlocks.at(-1) ?? null;
+  const knownAhead =
+    setting.rotation.type === 'round-robin' ? leadersShownMax - 1 : proposed ? 1 : 0;
+  const next = Array.from({ length: knownAhead }, (_, i) =>
+    leaderOf(view + 1 + i, parent, setting),
+  );
+  return [leader, ...next].map(indexOf);
 }
 
 // ── Blocks ──────────────────────────────────────────────────────────────────────────────────────────────────────────

@@ -1,7 +1,7 @@
 /** What the rotation of leaders means for a write. Screens use it for their forecasts. */
 import { type CommitRule } from './certificates.ts';
 import { linearWaitTicks } from './linear-view-change.ts';
-import { leaderRotationOf, pacemakerOf } from './setting.ts';
+import { leaderRotationOf, pacemakerOf, skipsFailedLeaders, viewsPerTurn } from './setting.ts';
 import { type Outage } from '#protocols/shared/contract/display/outage.ts';
 import { type Ticks } from '#protocols/shared/contract/replica.ts';
 
@@ -12,8 +12,9 @@ export function turnsPerWrite(switches: readonly string[], chain: CommitRule): n
   return chain.chainLength > 1 ? chain.chainLength + 1 : 1;
 }
 
-/** A commit needs consecutive certified views (C6). Unless each leader has only one view, any quorum gives these. */
+/** A commit needs consecutive certified views (C6). Any quorum gives these, unless each seat keeps a turn of one view. */
 export function leadersInARow(switches: readonly string[], chain: CommitRule): number {
+  if (skipsFailedLeaders(switches)) return 1;
   const rotation = leaderRotationOf(switches);
   return rotation.type === 'round-robin' && rotation.views === 1 ? chain.chainLength : 1;
 }
@@ -21,14 +22,13 @@ export function leadersInARow(switches: readonly string[], chain: CommitRule): n
 /**
  * The worst-case time that a command loses to timeouts during an outage. The view of an absent leader times out. In the
  * chained variants the view before it does too, since that leader should count its votes (C27). There is no backoff
- * meanwhile (C25). With leaders by reputation, this holds until the absent ones are skipped.
+ * meanwhile (C25). If absent leaders are skipped (C28, C35), this holds until then.
  */
 export function outageWaitTicks(
   { voters, failedVoters, timing, switches, isStrained }: Outage,
   chain: CommitRule,
 ): Ticks {
-  const rotation = leaderRotationOf(switches);
-  const viewsLed = rotation.type === 'round-robin' ? rotation.views : 1;
+  const viewsLed = viewsPerTurn(leaderRotationOf(switches));
   const isLeaderAbsent = voters.flatMap((id) =>
     Array<boolean>(viewsLed).fill(failedVoters.has(id)),
   );

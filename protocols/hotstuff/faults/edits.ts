@@ -40,6 +40,7 @@ export function withBlock(
   block: Block,
   { state }: Pick<Liar, 'state'>,
 ): ProposalMessage {
-  const body = proposalFor(block, digestOf(block, state.setting), message.tc);
-  return { ...message, statement: toBeSigned(message.statement.signer, body), block };
+  const { signer, body } = message.statement;
+  const changed = proposalFor(block, digestOf(block, state.setting), message.tc);
+  return { ...message, statement: toBeSigned(signer, { ...body, ...changed }), block };
 }

@@ -21,6 +21,7 @@ import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { digestOf } from '../certificates.ts';
 import type { HotStuffNote } from '../events.ts';
 import { type Block, highQCViewOf, type HotStuffMessage, proposalFor } from '../messages.ts';
+import { viewsPerRound } from '../setting.ts';
 import { type HotStuffEffect, syncInfoOf } from '../state.ts';
 import { hotStuffLie } from './lie-ids.ts';
 import {
@@ -171,9 +172,7 @@ const stalledChecksMax = 3;
  * Returns a function that says at each check whether the turn will not come. Reputation skips a slow voter, a very slow
  * leader finds its view over, and a read that a cut link has lost moves no view.
  */
-function watchTurn({ state, voters }: Liar): () => boolean {
-  const { rotation } = state.setting;
-  const viewsPerRound = voters.length * (rotation.type === 'round-robin' ? rotation.views : 1);
+function watchTurn({ state }: Liar): () => boolean {
   let firstView: number | null = null;
   let lastView = 0;
   let stalledChecks = 0;
@@ -181,7 +180,9 @@ function watchTurn({ state, voters }: Liar): () => boolean {
     firstView ??= state.view;
     stalledChecks = state.view === lastView ? stalledChecks + 1 : 0;
     lastView = state.view;
-    return state.view > firstView + viewsPerRound || stalledChecks >= stalledChecksMax;
+    return (
+      state.view > firstView + viewsPerRound(state.setting) || stalledChecks >= stalledChecksMax
+    );
   };
 }
 

@@ -16,6 +16,8 @@ export interface Switch {
   readonly isDiskless?: true;
   /** Set if a replica whose votes come late gets no turn to lead. */
   readonly skipsSlowLeaders?: true;
+  /** Set if a replica that has missed its turn to lead gets no more turns while it is away. */
+  readonly skipsAbsentLeaders?: true;
   /** Set if free rooms and demos turn this switch on by default. Lessons and simulations name their own switches. */
   readonly isOnInRooms?: true;
   /** Free rooms with at least this many seats turn this switch on, unless a facilitator has set it. */

@@ -80,7 +80,9 @@ test('[C28] on a phone, a form and a rotation are chosen, and conflicting choice
   await turnOnOption(page, 'Steady leaders');
   await unfoldDetails(page);
   await expect(page.getByRole('checkbox', { name: /^Leaders by reputation/ })).not.toBeChecked();
-  await expect(page.getByRole('button', { name: 'Options Jolteon, Steady leaders' })).toBeVisible();
+  await expect(
+    page.getByRole('button', { name: 'Options Jolteon, Skip failed leaders, Steady leaders' }),
+  ).toBeVisible();
   const wide = () => page.evaluate(() => document.documentElement.scrollWidth);
   await expect.poll(wide).toBeLessThanOrEqual(390);
 });

@@ -116,6 +116,17 @@ describe('what convicts, in any order', () => {
     const reputation = { ...verification, switches: ['reputation'] };
     expect(reported(chained, [first, second], reputation)).toEqual([]);
   });
+
+  test('[E13] [C35] where failed leaders are skipped, only the next seat may say that it stands in', () => {
+    const skipping = { ...verification, switches: ['skip-failed-leaders'] };
+    const standIn = (by: number, leader: number) =>
+      signedBy(by, { ...proposal(5, 'a'), standsInFor: r(leader) });
+    expect(reported(chained, [standIn(2, 1)], skipping)).toEqual([]);
+    expect(reported(chained, [standIn(2, 1)])).toEqual(['E13 2']);
+    expect(reported(chained, [signedBy(2, proposal(5, 'a'))], skipping)).toEqual(['E13 2']);
+    expect(reported(chained, [standIn(2, 0)], skipping)).toEqual(['E13 2']);
+    expect(reported(chained, [standIn(3, 1)], skipping)).toEqual(['E13 3']);
+  });
 });
 
 describe('what does not', () => {

@@ -504,6 +504,7 @@ test.each([
 test('steady leaders and reputation exclude each other; a simulated world may set K', () => {
   expect(hotStuff.switches.map(({ excludes }) => excludes)).toEqual([
     undefined,
+    undefined,
     ['reputation'],
     ['steady-leaders'],
     undefined,

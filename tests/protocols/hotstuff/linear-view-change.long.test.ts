@@ -64,9 +64,9 @@ function crashOfLeader(name: ProtocolName, nodes: number, switches: string[]) {
 }
 
 test('new rooms get the linear view change, except with Jolteon', () => {
-  expect(defaultRoomSwitches('hotstuff')).toEqual(linear);
-  expect(defaultRoomSwitches('basichotstuff')).toEqual(linear);
-  expect(defaultRoomSwitches('jolteon')).toEqual([]);
+  expect(defaultRoomSwitches('hotstuff')).toContain(linear[0]);
+  expect(defaultRoomSwitches('basichotstuff')).toContain(linear[0]);
+  expect(defaultRoomSwitches('jolteon')).not.toContain(linear[0]);
 });
 
 describe('[C31] a leader of 13 crashes', () => {

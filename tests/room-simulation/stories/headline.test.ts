@@ -255,9 +255,12 @@ test('the check fails a headline that is false', () =>
     await expect(check(room)).rejects.toThrow(/headline says that \w+ can commit/);
   }));
 
-test.each(protocols)(
-  '%s: two opposite seats of six crash, and no screen promises too much',
-  (protocol) =>
+test.each([
+  ...protocols.map((protocol) => ({ protocol, switches: [] })),
+  { protocol: 'hotstuff' as const, switches: ['-skip-failed-leaders'] },
+])(
+  '$protocol $switches: two opposite seats of six crash, and no screen promises too much',
+  ({ protocol, switches }) =>
     inRoom(
       async (room) => {
         const watcher = room.invite({}, 'watch');
@@ -267,12 +270,12 @@ test.each(protocols)(
         expect(gone).toHaveLength(2);
         for (const person of gone) performAction(person, { type: 'crash' });
         const { committed } = await check(room);
-        const isStuck = protocol === 'hotstuff';
+        const isStuck = switches.length > 0;
         const hasQuorum = protocolNamed(protocol).quorum(6) <= 4;
         expect(committed).toHaveLength(hasQuorum && !isStuck ? 4 : 0);
         expect(wordsOn(watcher).includes('needs 3 leaders in a row')).toBe(isStuck);
       },
-      { protocol, people: plainDevices(6) },
+      { protocol, switches, people: plainDevices(6) },
     ),
 );
 

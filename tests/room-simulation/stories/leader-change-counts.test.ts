@@ -30,6 +30,12 @@ function watchWire() {
       .length;
 }
 
+/** A resting chain polls, before the first timeout and after the change. */
+const isDuringChange: WireFilter = (message, earlier) => {
+  const start = earlier.findIndex(({ type }) => type === 'TIMEOUT');
+  return start >= 0 && ![...earlier.slice(start), message].some(({ asks }) => asks);
+};
+
 const changesOn = (viewer: Person) => present(viewOf(viewer).counts?.leaderChanges);
 
 const kindsOn = (viewer: Person): Record<string, number> =>
@@ -114,8 +120,7 @@ test('PBFT and then HotStuff: both changes are as on the wire, and stand side by
       for (const viewer of others) {
         expect(kindsOn(viewer)).toMatchObject({
           TIMEOUT: onWire('TIMEOUT'),
-          // Once the chain rests, replicas poll each other.
-          SYNC: onWire('SYNC', (sync, earlier) => ![...earlier, sync].some(({ asks }) => asks)),
+          SYNC: onWire('SYNC', isDuringChange),
         });
         expect(changesOn(viewer).last?.all).toBeLessThan(36);
       }

@@ -95,6 +95,9 @@ const freeGenesisFields = [
   'createdAt',
 ] as const satisfies (keyof Genesis)[];
 
+/** The default switches that a stored group of release 0.7.0 lacks. */
+const laterSwitches: readonly string[] = ['skip-failed-leaders'];
+
 const without = (fields: readonly string[], all: object): object =>
   Object.fromEntries(Object.entries(all).filter(([field]) => !fields.includes(field)));
 
@@ -108,10 +111,14 @@ export function isAllowedInGroup(
 ): boolean {
   const { room, genesis, next, bots } = roomConfig;
   const ordered = { ...groupEpochRules(group.protocol), autoSwitches: [] };
+  const stored = {
+    ...ordered,
+    switches: ordered.switches.filter((name) => !laterSwitches.includes(name)),
+  };
   const isAsOrdered = (one: Genesis): boolean =>
     one.roster.length <= groupLimits.seatsMax &&
     automaticPaces.some((pace) => isSame(pace, one.profile)) &&
-    isSame(without(freeGenesisFields, one), ordered);
+    [ordered, stored].some((rules) => isSame(without(freeGenesisFields, one), rules));
   return (
     isSame(
       without(freeConfigFields, roomConfig),

@@ -243,14 +243,13 @@ test('HotStuff as rooms run it changes its leader with fewer timeouts than with 
     measured('hotstuff-no-linear-view-change', 'leader-crashes/4'),
   ]);
   expect([linear.script.world.switches, diem.script.world.switches]).toEqual([
-    ['linear-view-change'],
-    [],
+    ['linear-view-change', 'skip-failed-leaders'],
+    ['skip-failed-leaders'],
   ]);
   // Two views fail, and each of the three replicas that are up sends its timeout to the three others.
-  expect(cellOf(diem, changeRow)).toMatchObject({
-    parts: expect.arrayContaining(['18 TIMEOUT']),
-    note: expect.stringMatching(/^The first of \d changes$/),
-  });
+  expect(cellOf(diem, changeRow)?.parts).toContain('18 TIMEOUT');
+  const everyTurn = await measured('hotstuff-no-skip-failed-leaders', 'leader-crashes/4');
+  expect(cellOf(everyTurn, changeRow)?.note).toMatch(/^The first of \d+ changes$/);
   expect(linear.leaderChange.byName['TIMEOUT']).toBeLessThanOrEqual(2 * 3);
 });
 

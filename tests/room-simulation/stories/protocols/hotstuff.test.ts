@@ -97,7 +97,7 @@ test('[C20] [C21] a leader’s tab is closed: timeouts are counted, and their ce
     await expectText(room, tree, /\[Pipeline, [^\]]*view \d+: prepare b\d+/);
   }));
 
-test('[CI10] a tab is closed: its views are given up, and the others commit', () =>
+test('[CI10] [C35] a tab is closed: its view is given up, and the next seat stands in', () =>
   inOrderedRoom(fast, async (room, [ana, ben, cleo, dan]) => {
     await storeValue(room, ben, 'before', 'it went');
     cleo.tab.close();
@@ -105,6 +105,10 @@ test('[CI10] a tab is closed: its views are given up, and the others commit', ()
     await storeValue(room, dan, 'second', 'without it');
     await expectStored(room, [ana, ben, dan], { before: 'it went', second: 'without it' });
     await expectEvent(room, ana, /gives up view \d+, which Cleo leads/);
+    const { blocks } = replicaSummaryOf(ana).detail as TreeSummary;
+    const inCleosTurns = blocks.filter(({ view }) => view % 4 === 2);
+    expect(inCleosTurns.at(-1)?.proposer).toBe(3);
+    expect([ana, ben, dan].flatMap(convictedNamesOn)).toEqual([]);
   }));
 
 test('[C6] [C28] of two rotations only the later choice is on; two people and two bots commit by it', () =>
@@ -112,7 +116,7 @@ test('[C6] [C28] of two rotations only the later choice is on; two people and tw
     async (room, [ana, ben]) => {
       expect(viewOf(ben).header).toMatchObject({
         protocolTitle: 'Jolteon',
-        switches: ['steady-leaders'],
+        switches: ['skip-failed-leaders', 'steady-leaders'],
       });
       await runLoad(room, [ana, ben]);
       await storeValue(room, ben, 'after', 'the load');
@@ -135,7 +139,7 @@ test('[C6] [C28] of two rotations only the later choice is on; two people and tw
 describe('leaders by reputation', () => {
   const rulesOn = (viewer: Person) => {
     const { epoch, switches } = viewOf(viewer).header;
-    return [epoch, ...switches];
+    return [epoch, ...switches.filter((name) => name !== 'skip-failed-leaders')];
   };
   const seven = { people: plainDevices(2), bots: 5 };
   const linear = 'linear-view-change';

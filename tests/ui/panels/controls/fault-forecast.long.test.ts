@@ -75,6 +75,8 @@ test.each(['hotstuff', 'basichotstuff'] as const)(
       const { forecast, longest } = crash(name, gone, ['linear-view-change']);
       expect(longest).toBeLessThanOrEqual(forecast + slack);
       expect(forecast).toBeLessThan(crash(name, gone).forecast);
+      const inRoom = crash(name, gone, ['linear-view-change', 'skip-failed-leaders']);
+      expect(inRoom.longest).toBeLessThanOrEqual(inRoom.forecast + slack);
     }
   },
 );

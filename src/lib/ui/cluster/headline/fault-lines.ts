@@ -75,10 +75,19 @@ function othersOf(situation: Situation, away: readonly SeatView[]) {
   const reason = sentences(
     leader && `${leads(situation, leader)}.`,
     protocol.instances && progressSentence(situation),
-    isTurnMissed && 'A missed turn to lead costs a timeout.',
+    isTurnMissed && missedTurnSentence(situation),
     picture.seats.length > 1 && marginSentence(situation),
   );
   return { outcome: claims.canCommit.length > 0 ? 'The others go on.' : '', reason };
+}
+
+function missedTurnSentence({ protocol, picture }: Situation): string {
+  const isSkipped = protocol.switches.some(
+    ({ name, skipsAbsentLeaders }) => skipsAbsentLeaders && picture.header.switches.includes(name),
+  );
+  return isSkipped
+    ? 'An absent leader costs a timeout, and is then skipped.'
+    : 'A missed turn to lead costs a timeout.';
 }
 
 /** The headline if this screen's replica is down, paused or cut off. */

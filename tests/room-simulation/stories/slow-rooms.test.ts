@@ -149,7 +149,8 @@ test('screens say what is slow, and forecasts follow the timeouts', () =>
 test('neither f slow seats nor faults on purpose stretch the timeouts of the others', () =>
   inRoom(
     async (room) => {
-      const [late, others] = [room.people.slice(0, 2), room.people.slice(2)];
+      const late = room.people.slice(0, 2);
+      const others = room.people.slice(2);
       const seen = new Set();
       room.onPoll = () => factorsOf(others).forEach((factor) => seen.add(factor));
       roundTrips(10_000)(room, late);

@@ -10,7 +10,7 @@ import {
   describeFreeze,
 } from '#ui/cluster/status/status-text.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
-import { describeSlowRoom } from '../status/slow-room.ts';
+import { describeSlowRoom } from '#ui/cluster/status/slow-room.ts';
 import { calmLine } from './calm-line.ts';
 import { type ClusterClaims, type ClusterPicture } from './claims.ts';
 import {

@@ -3,6 +3,7 @@ import { defaultClientConditions, defineConfig, type Plugin, type Rolldown } fro
 import svelteConfig from './src/cli/svelte-config.mjs';
 import { computeCodeVersion } from './src/lib/runtime/replay/code-version.ts';
 import { chunkSplittingPlugin } from './src/lib/app/shell/vite-plugin.ts';
+import { lazyWorkerGroups } from './src/lib/app/shell/lazy-chunks.ts';
 import { embedPlugin } from './src/lib/app/embed/vite-plugin.ts';
 import { guidesPlugin } from './src/lib/app/guides/vite-plugin.ts';
 import { searchEntriesPlugin } from './src/lib/app/search/vite-plugin.ts';
@@ -12,6 +13,7 @@ import { expandMediaQueries } from './src/lib/ui/base/kit/styles/media.ts';
 import { peerJsWithoutServers } from './src/lib/runtime/mesh/webrtc/vite-plugin.ts';
 import { raftApiPlugin } from './src/lib/runtime/sandbox/vite-plugin.ts';
 import { buildTarget } from './src/lib/runtime/version/browsers.mjs';
+import { loadingPlugin } from './src/lib/runtime/version/loading-plugin.ts';
 import { fileListPlugins } from './src/lib/runtime/version/vite-plugin.ts';
 import { signalingPlugin } from './signaling/vite-plugin.ts';
 
@@ -41,6 +43,14 @@ const workerProgram: Rolldown.CodeSplittingGroup = {
   test: (id) => !id.endsWith('.worker.ts'),
   // The clock's worker is tiny and loads nothing on demand. It stays one file, which saves a guest a round trip.
   minSize: 20_000,
+};
+
+const workerChunks: Plugin = {
+  name: 'synod-worker-chunks',
+  outputOptions: (options) => ({
+    ...options,
+    codeSplitting: { groups: [workerProgram, ...lazyWorkerGroups()] },
+  }),
 };
 
 /** Makes libsodium one file for all workers. The list of a member's files finds it by its name. */
@@ -75,6 +85,7 @@ export default defineConfig({
     guidesPlugin,
     searchEntriesPlugin(listFilesUnder('src/docs')),
     chunkSplittingPlugin(),
+    loadingPlugin,
     raftApiPlugin(),
     peerJsWithoutServers,
     fileLists.page,
@@ -101,11 +112,10 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
-    plugins: () => [fileLists.worker, licences.worker, sodiumChunk],
+    plugins: () => [fileLists.worker, licences.worker, workerChunks, sodiumChunk],
     rolldownOptions: {
       // Workers share modules, and one worker needs at once what another loads on demand.
       checks: { ...checks, ineffectiveDynamicImport: false },
-      output: { codeSplitting: { groups: [workerProgram] } },
     },
   },
   define: {

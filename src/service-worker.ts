@@ -4,6 +4,7 @@
  */
 import { momentQuery } from '#signaling/rules/moment-query.ts';
 import { untilCopyMayRun } from './lib/runtime/version/copy-pause.ts';
+import { isTemporaryFailure } from './lib/runtime/version/retry.ts';
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
@@ -112,8 +113,7 @@ async function networkFirst(request: Request, url: string): Promise<Response> {
   const copy = await copyOf(url, { cacheName: ownCache });
   if (!copy) return fetch(request);
   const answer = fetch(request, { cache: 'no-cache' }).then(
-    // A proxy answers with 5xx when the server is down.
-    (response) => (response.status >= 500 ? copy : response),
+    (response) => (isTemporaryFailure(response.status) ? copy : response),
     () => copy,
   );
   const late = new Promise<Response>((resolve) => setTimeout(() => resolve(copy), answerMs));

@@ -6,6 +6,7 @@ import { computeBuildVersion } from './setup/build.mjs';
 import { listFilesUnder } from './setup/files.mjs';
 import { withBlockedScriptNote } from '#runtime/version/blocked-script.mjs';
 import { browserCheckHash, withBrowserCheck } from '#runtime/version/browsers.mjs';
+import { withRetryingStart } from '#runtime/version/start-script.mjs';
 
 const page = 'build/index.html';
 const version = computeBuildVersion();
@@ -42,6 +43,12 @@ function removeVersionFromServiceWorker() {
   writeFileSync(file, script);
 }
 
+/** The router loads the page for errors at its start. Without that page it could not report a missing one. */
+const errorPageFiles = () =>
+  listFilesUnder('build/_app/immutable/nodes')
+    .filter((file) => /\/1\.[\w-]+\.js$/.test(file))
+    .map((file) => file.slice('build'.length));
+
 /** By this element of src/app.html, a page knows that a Synod server has served it, also in the offline copy. */
 const serverMark = '<meta name="synod-server" />';
 
@@ -65,7 +72,8 @@ const anyPath = {
   async adapt(builder) {
     await toFiles.adapt(builder);
     const text = withBrowserCheck(readFileSync(page, 'utf8'));
-    const moved = withBlockedScriptNote(text).replaceAll(/"\/(?=_app\/|favicon\.svg")/g, '"./');
+    const started = await withRetryingStart(withBlockedScriptNote(text), errorPageFiles());
+    const moved = started.replaceAll(/"\/(?=_app\/|favicon\.svg")/g, '"./');
     // The policy names the scripts of the page by their hashes.
     const hashes = hashesOf(text).map((hash, i) => [hash, hashesOf(moved)[i] ?? hash]);
     writePages(

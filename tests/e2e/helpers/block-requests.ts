@@ -1,9 +1,9 @@
 /** Makes a state last that a page is in only while it loads something. */
-import type { Page } from '@playwright/test';
+import type { BrowserContext, Page } from '@playwright/test';
 
 /** Requests of `page` and its workers for `url` wait. Resolves to a function that lets them, and later ones, pass. */
 export async function blockRequests(
-  page: Page,
+  page: Page | BrowserContext,
   url: Parameters<Page['route']>[0],
 ): Promise<() => void> {
   let release: () => void;

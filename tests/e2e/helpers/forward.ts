@@ -1,7 +1,7 @@
 /** What may stand between a guest and the server. Each listens on a free port of this machine. */
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { request } from 'node:http';
+import { createServer as createHttpServer, request, type Server as HttpServer } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -35,16 +35,25 @@ export function forwardHttps(port: number): Promise<Forward> {
   const { cert, key } = writeTlsCertificate(folder);
   const server = createHttpsServer({ cert: readFileSync(cert), key: readFileSync(key) });
   rmSync(folder, { recursive: true });
-  const host = `localhost:${port}`;
+  return proxy(server, port, { replaced: { host: `localhost:${port}` } });
+}
+
+/** Answers with 429 where `refuses` says so, as a busy tunnel does. It is asked once for each request and WebSocket. */
+export const forwardHttp = (port: number, refuses: (path: string) => boolean): Promise<Forward> =>
+  proxy(createHttpServer(), port, { refuses });
+
+function proxy(server: HttpServer, port: number, { replaced = {}, refuses = () => false }) {
   server.on('request', ({ url: path, headers }, response) => {
-    request({ port, path, headers: { ...headers, host } }, (answer) => {
+    if (refuses(path)) return response.writeHead(429).end();
+    request({ port, path, headers: { ...headers, ...replaced } }, (answer) => {
       answer.pipe(response.writeHead(answer.statusCode, answer.headers));
     })
       .on('error', () => response.destroy())
       .end();
   });
   server.on('upgrade', ({ url, headers }, socket) => {
-    const lines = Object.entries({ ...headers, host }).map((header) => header.join(': '));
+    if (refuses(url)) return socket.end('HTTP/1.1 429 Too Many Requests\r\n\r\n');
+    const lines = Object.entries({ ...headers, ...replaced }).map((header) => header.join(': '));
     pipeToPort(socket, port, [`GET ${url} HTTP/1.1`, ...lines, '', ''].join('\r\n'));
   });
   return listen(server);

@@ -10,6 +10,7 @@
  */
 import { resolve } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
+import { lazyPageGroups } from './lazy-chunks.ts';
 
 const page = (route: string): string => `src/routes/${route}/+page.svelte`;
 
@@ -45,6 +46,9 @@ const chunkNames = ['first', 'small', 'common', 'protocols', 'app', 'hall', 'roo
 /** `embed.html` must load neither the router nor room code, so the part of each chunk that it uses is split off. */
 const embedRoots = ['src/lib/app/embed/main.ts'];
 
+/** What the pages without a cluster load, also on demand. They must not wait for the code of rooms. */
+const lightRoots = [...chunks.protocols, 'src/lib/features/workshop/lessons/content/index.ts'];
+
 /** SvelteKit puts the page's path into this module, and must do so before the router's chunk runs and reads it. */
 const payloadGroup = {
   name: 'payload',
@@ -61,6 +65,10 @@ function reachedFrom(roots: readonly string[], next: (id: string) => string[]): 
 export function chunkSplittingPlugin(): Plugin {
   const modulesOf = new Map<string, Set<string>>();
   let embedded = new Set<string>();
+  /** The modules of each user that must not load the lazy code of others. */
+  let tagged: Record<string, Set<string>> = {};
+  const tagsOf = (id: string): string[] =>
+    Object.keys(tagged).filter((tag) => tagged[tag]?.has(id));
   // The order of the chunk groups matters: the bundler puts each module into the first group that matches it.
   const groups = chunkNames.flatMap((name) => {
     const isInChunk = (id: string): boolean => modulesOf.get(name)?.has(id) ?? false;
@@ -91,10 +99,12 @@ export function chunkSplittingPlugin(): Plugin {
       );
       modulesOf.set('common', new Set(inHall));
       embedded = reachedFrom(embedRoots, allImports);
+      const small = reachedFrom(chunks.small, staticImports);
+      tagged = { embedded, small, light: reachedFrom(lightRoots, staticImports) };
     },
     outputOptions: (options) => ({
       ...options,
-      codeSplitting: { groups: [payloadGroup, ...groups] },
+      codeSplitting: { groups: [payloadGroup, ...groups, ...lazyPageGroups(tagsOf)] },
     }),
   };
 }

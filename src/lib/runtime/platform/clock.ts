@@ -99,13 +99,17 @@ interface PendingTimer {
   readonly latestAt: number;
 }
 
+/** A worker that fails although its script is there would fail for ever. */
+const clockRestartsMax = 3;
+
 /**
  * Timers driven by a dedicated worker. The worker only counts down to the earliest one. Most timers are time limits
- * that are cleared long before they are due, so they cost nothing. Without a worker, or if it fails, one ordinary timer
- * of this thread counts down.
+ * that are cleared long before they are due, so they cost nothing. Without a worker, or while it has failed, one ordinary
+ * timer of this thread counts down.
  */
 export class WorkerClock implements Clock {
-  #worker: WorkerHandle | null;
+  #worker: WorkerHandle | null = null;
+  readonly #closed = new AbortController();
   readonly #plain: Clock;
   readonly #countDownHere: (ms: number) => void;
   #waiting = new Map<TimerHandle, PendingTimer>();
@@ -113,14 +117,28 @@ export class WorkerClock implements Clock {
   /** When the worker will post its next message; `Infinity` for none. */
   #wakesAt = Infinity;
 
-  /** A thread that is a worker itself needs no `startWorker`. */
-  constructor(platform: { readonly clock: Clock; startWorker?(program: 'clock'): WorkerHandle }) {
+  /**
+   * A thread that is a worker itself needs no `startWorker`.
+   * @param refetch downloads the worker's script after a failure, until its signal aborts. Without it, no new one starts.
+   */
+  constructor(
+    platform: { readonly clock: Clock; startWorker?(program: 'clock'): WorkerHandle },
+    refetch?: (signal: AbortSignal) => Promise<void>,
+  ) {
     this.#plain = platform.clock;
     this.#countDownHere = createClockWorkerHandler(platform.clock, () => this.#wake());
-    this.#worker = platform.startWorker?.('clock') ?? null;
-    if (!this.#worker) return;
-    this.#worker.onmessage = () => this.#wake();
-    this.#worker.onerror = () => this.#fallBack();
+    const { signal } = this.#closed;
+    const start = (restartsLeft: number): void => {
+      this.#worker = platform.startWorker?.('clock') ?? null;
+      if (!this.#worker) return;
+      this.#worker.onmessage = () => this.#wake();
+      this.#worker.onerror = () => {
+        this.#fallBack();
+        if (restartsLeft > 0)
+          void refetch?.(signal).then(() => signal.aborted || start(restartsLeft - 1));
+      };
+    };
+    start(clockRestartsMax);
   }
 
   now(): number {
@@ -146,6 +164,7 @@ export class WorkerClock implements Clock {
 
   /** Ends the worker and clears all timers. */
   close(): void {
+    this.#closed.abort();
     this.#waiting.clear();
     this.#worker?.terminate();
     this.#worker = null;

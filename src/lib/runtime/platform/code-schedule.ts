@@ -2,6 +2,7 @@
 import { delay, repeatOnClock } from './clock.ts';
 import type { PagePlatform } from './platform.ts';
 import type { CodePart } from '#runtime/version/member-files.ts';
+import { withJitter } from '#runtime/version/retry.ts';
 
 /** How often the tab checks whether a download is due, or must give way. */
 const tickMs = 1_000;
@@ -79,12 +80,12 @@ export function scheduleCodePrefetch(
 
 /** After a load has failed, tries to download these parts until that succeeds or `signal` aborts. Never rejects. */
 export async function refetchCode(
-  platform: Pick<PagePlatform, 'clock' | 'fetchCode'>,
+  platform: Pick<PagePlatform, 'clock' | 'random' | 'fetchCode'>,
   parts: readonly CodePart[],
   signal: AbortSignal,
 ): Promise<void> {
   for (let pause: number = retryMs.first; ; pause = Math.min(2 * pause, retryMs.max)) {
-    await delay(platform.clock, pause);
+    await delay(platform.clock, withJitter(pause, platform.random()));
     if (signal.aborted) return;
     try {
       return await platform.fetchCode(parts);

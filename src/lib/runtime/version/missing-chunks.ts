@@ -21,8 +21,6 @@ export function onMissingChunk(listener: (failure: ChunkFailure) => void): () =>
   const { signal } = listening;
   reports.addEventListener('missing', () => listener(unhandled), { signal });
   reports.addEventListener('handled', () => listener({ isHandled: true }), { signal });
-  // Vite wraps each `import()` of the page, and sends this event if it fails.
-  addEventListener('vite:preloadError', () => listener(unhandled), { signal });
   return () => listening.abort();
 }
 

@@ -4,6 +4,7 @@
  */
 import { browserSubtleCrypto, hasEd25519 } from '#runtime/host/crypto/ed25519.ts';
 import { isSodiumFile, memberFilesPathOf, type MemberFiles } from './member-files.ts';
+import { download } from './retry.ts';
 import { buildVersion } from './version.ts';
 
 type Parts = readonly (keyof MemberFiles)[];
@@ -21,7 +22,7 @@ export async function fetchCode(parts: Parts): Promise<void> {
 export async function prefetchCode(parts: Parts, signal: AbortSignal): Promise<void> {
   for (const path of await filesOf(parts)) {
     // Nobody else waits for this download, because it may be aborted.
-    await (downloads.get(path) ?? download(path, { signal, priority: 'low' }));
+    await (downloads.get(path) ?? bytesOf(path, { signal, priority: 'low' }));
     downloads.set(path, Promise.resolve());
   }
 }
@@ -40,7 +41,7 @@ async function filesOf(parts: Parts): Promise<readonly string[]> {
 
 async function readList(): Promise<MemberFiles> {
   try {
-    const bytes = await download(memberFilesPathOf(buildVersion));
+    const bytes = await bytesOf(memberFilesPathOf(buildVersion));
     return JSON.parse(new TextDecoder().decode(bytes)) as MemberFiles;
   } catch (error) {
     list = null;
@@ -52,14 +53,14 @@ function downloadOnce(path: string): Promise<void> {
   const known = downloads.get(path);
   if (known) return known;
   // The map must not keep the file's bytes.
-  const started = download(path).then(() => undefined);
+  const started = bytesOf(path).then(() => undefined);
   downloads.set(path, started);
   started.catch(() => downloads.delete(path));
   return started;
 }
 
-async function download(path: string, options?: RequestInit): Promise<ArrayBuffer> {
-  const response = await fetch(path, options);
-  if (!response.ok) throw new Error(`${path} is missing.`);
-  return response.arrayBuffer();
+async function bytesOf(path: string, options?: RequestInit): Promise<ArrayBuffer> {
+  const answer = await download(path, options);
+  if (typeof answer === 'number') throw new Error(`${path} is missing.`);
+  return answer;
 }

@@ -50,7 +50,7 @@ import { roomConnectorFor, type RoomConnector } from './connector.ts';
 import type { CloseReason } from '#runtime/mesh/close-reasons.ts';
 import { SerialQueue } from '#runtime/tab/serial-queue.ts';
 import type { HallHost } from '#runtime/hall/host.ts';
-import type { CodeDemand } from '#runtime/platform/code-schedule.ts';
+import { refetchCode, type CodeDemand } from '#runtime/platform/code-schedule.ts';
 
 /** On an unstable network all links are replaced at most this often, in ms: each is an RTCPeerConnection. */
 const restartEveryMs = 5_000;
@@ -162,7 +162,9 @@ export class RoomEntry {
     this.#emit = emit;
     this.#createCoordinator = createCoordinator;
     const { platform, seat, rendezvous, privacy, activities } = options;
-    const clock = (this.#clock = new WorkerClock(platform));
+    const clock = (this.#clock = new WorkerClock(platform, (signal) =>
+      refetchCode(platform, ['workers'], signal),
+    ));
     this.#meter = new LagMeter({ worker: clock, page: platform.clock }, (ms) => {
       this.#slept = { sleeps: this.#slept.sleeps + 1, sleptMs: ms };
       emit({ type: 'slept', ms });

@@ -1,6 +1,7 @@
 /** Asks the page's host whether it is a Synod server, and at which addresses other devices reach it. */
 import * as v from 'valibot';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { isTemporaryFailure } from '#runtime/version/retry.ts';
 import {
   lanAddressSchema,
   loopbackAnswerSchema,
@@ -21,10 +22,6 @@ export interface ServerAnswer {
   /** The value of {@link loopbackHeader}; empty without one. */
   readonly loopback: string;
 }
-
-/** Whether a proxy or a CDN may answer like this for a server that is down or busy. */
-const isTemporaryFailure = (status: number): boolean =>
-  status === 408 || status === 429 || status >= 500;
 
 /**
  * A tunnel can answer like any static host, with 404 or with a page of its own. So a page that a Synod server has served

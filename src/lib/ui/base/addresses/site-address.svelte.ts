@@ -5,6 +5,7 @@
 import { addressWarning, type LanAddress } from '#signaling/rules/lan-address.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';
+import { withJitter } from '#runtime/version/retry.ts';
 import { isLocalhostUrl, pageUrl, pageUrlAt, seemsPublic } from './addresses.ts';
 import { askServer, fetchLanAddresses } from './server-addresses.ts';
 
@@ -98,7 +99,7 @@ export class SiteAddress {
   }
 
   #retry(): void {
-    this.#refreshAfter(this.#retryMs);
+    this.#refreshAfter(withJitter(this.#retryMs, this.#platform.random()));
     this.#retryMs = Math.min(2 * this.#retryMs, retryMsMax);
   }
 

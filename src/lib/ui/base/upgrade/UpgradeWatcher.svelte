@@ -13,8 +13,8 @@
   onMount(() => onMissingChunk(() => (missingPage = navigating.to?.url.href)));
 
   // If an upgrade has removed the next page's code, SvelteKit falls back to a full navigation. But browsers do not
-  // reload when only the hash changes, so we reload explicitly. `updated` alone is no reason for that: SvelteKit also
-  // sets it when a tab gets the focus, and the tab may be in a room.
+  // reload when only the hash changes, so we reload explicitly. `updated` alone is no reason for that: it stays set,
+  // and the tab may be in a room by now.
   $effect(() => {
     if (!updated.current || !missingPage || missingPage !== navigating.to?.url.href) return;
     history.replaceState(history.state, '', missingPage);

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { pauseOfflineCopy } from '#runtime/version/offline-copy.ts';
+
   /** The one form that asks for the code of a room. A pasted link works too. */
   interface Props {
     /** Opens the room for the typed code or link. Resolves to `false` if the text is neither. */
@@ -8,6 +10,10 @@
 
   let typed = $state('');
   let isWrong = $state(false);
+
+  // Somebody who types a code is about to be a guest, and guests skip the offline copy.
+  let isJoining = $state(false);
+  $effect(() => (isJoining ? pauseOfflineCopy() : undefined));
 
   async function onsubmit(event: SubmitEvent) {
     event.preventDefault();
@@ -21,6 +27,7 @@
     id="code"
     class="mono"
     bind:value={typed}
+    onfocus={() => (isJoining = true)}
     oninput={() => (isWrong = false)}
     aria-invalid={isWrong}
     autocomplete="off"

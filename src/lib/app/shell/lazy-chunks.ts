@@ -9,22 +9,27 @@ import { normalizePath, type Rolldown } from 'vite';
 type Group = Rolldown.CodeSplittingGroup;
 type Graph = Rolldown.ChunkingContext;
 
+/** Computes the result for each module only once. */
+function memoize<T>(compute: (id: string, graph: Graph) => T): typeof compute {
+  const results = new Map<string, T>();
+  return (id, graph) => {
+    const result = results.get(id) ?? compute(id, graph);
+    results.set(id, result);
+    return result;
+  };
+}
+
 /** Returns a function that lists the entries and `import()` targets that load a module at once. It serves one build. */
 function entryFinder(): (id: string, graph: Graph) => readonly string[] {
-  const nodes = new Map<string, { importers: readonly string[]; isEntry: boolean }>();
-  const found = new Map<string, readonly string[]>();
-  function nodeOf(id: string, graph: Graph) {
-    return nodes.getOrInsertComputed(id, () => {
-      const { importers = [], dynamicImporters = [], isEntry } = graph.getModuleInfo(id) ?? {};
-      return { importers, isEntry: isEntry || dynamicImporters.length > 0 };
-    });
-  }
-  return (id, graph) =>
-    found.getOrInsertComputed(id, () => {
-      const above = new Set([id]);
-      for (const one of above) for (const other of nodeOf(one, graph).importers) above.add(other);
-      return [...above].filter((one) => nodeOf(one, graph).isEntry).map(normalizePath);
-    });
+  const nodeOf = memoize((id, graph) => {
+    const { importers = [], dynamicImporters = [], isEntry } = graph.getModuleInfo(id) ?? {};
+    return { importers, isEntry: isEntry || dynamicImporters.length > 0 };
+  });
+  return memoize((id, graph) => {
+    const above = new Set([id]);
+    for (const one of above) for (const other of nodeOf(one, graph).importers) above.add(other);
+    return [...above].filter((one) => nodeOf(one, graph).isEntry).map(normalizePath);
+  });
 }
 
 /** The distinct folders of protocols that `pattern` captures in these paths. */

@@ -14,7 +14,7 @@ test.each([
   const rules = { ...groupEpochRules('hotstuff'), switches, autoSwitches: [] };
   const genesis = { genesis: { ...rules, profile: 'wifi', roster: [] } };
   const config = {
-    roomConfig: { ...initialRoomConfig('EQPR32'), genesis },
+    roomConfig: { ...initialRoomConfig('ABC234'), genesis },
     policy: { door: groupDoor([]), delegation: { deputies: [] } },
   };
   expect(isAllowedInGroup(config as unknown as SignedRoomConfig, group)).toBe(isAllowed);

@@ -66,6 +66,19 @@ test.each(bySuiteSize({ quick: [['raft', 'stalls']], full: rowsOf(['raft', 'pbft
   },
 );
 
+test.each(bySuiteSize({ quick: [0], full: [0, 300, 600, 900, 1_200] }))(
+  'a Raft leader outlasts a sudden jump of the round trip, %i ms after a write',
+  (pauseMs) =>
+    inRoom(async (room, [ana]) => {
+      await writeKey(room, ana, 'before');
+      const leader = await waitForLeader(room, room.people);
+      await room.pass(pauseMs);
+      roundTrips(5_000)(room, room.people);
+      await room.pass(8_000);
+      expect(replicaSummaryOf(leader)).toMatchObject({ role: 'leader', term: 1 });
+    }, fourSeats()),
+);
+
 if (isFullSize) {
   test.each(['multipaxos', 'vr', 'zab', 'tendermint'])(
     '%s keeps its leader through long round trips',

@@ -59,6 +59,8 @@ export const meshLimits = {
   roundTripEveryMs: { small: 2_000, large: 10_000 },
   /** After a longer round trip, the link is measured as often as in a small room. The timeouts depend on it. */
   slowRoundTripMs: 500,
+  /** If the peer has been silent for this long since a consensus message, a ping goes with the next one. */
+  unansweredMs: 200,
   /** A link is `suspect` after this silence: three heartbeats of a small room or one of a large, plus slack for Wi-Fi. */
   suspectAfterMs: 3_500,
   /** A link is closed after this silence. ICE notices a dead network after 8 to 18 s, but never a stalled tab. */

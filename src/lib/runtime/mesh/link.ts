@@ -64,6 +64,8 @@ export class PeerLink {
   readonly since: number;
   #receivedAt: number;
   #sentAt: number;
+  /** When the first consensus message since the last received frame was sent. */
+  #unansweredSince: number | null = null;
   /** While the link is suspect: when the next `stalled` event is due. */
   #stalledAt = Infinity;
   readonly #roundTrip: RoundTripMeter;
@@ -181,6 +183,7 @@ export class PeerLink {
     for (const lane of sectionLanes) {
       const mine = only(sections, lane);
       if (mine.length === 0) continue;
+      if (lane === 'work') this.#pingIfUnanswered();
       const answer = this.#outbox.push(lane, packSections(mine));
       // Backpressure on traces is reported only if the call has nothing but traces, so that it never slows other
       // traffic.
@@ -253,6 +256,13 @@ export class PeerLink {
     this.channel.close();
   }
 
+  /** Times the link at the first sign of a delay, so that a leader's timeouts stretch before it gives up. */
+  #pingIfUnanswered(): void {
+    const now = this.clock.now();
+    const since = (this.#unansweredSince ??= now);
+    if (now - since >= meshLimits.unansweredMs && !this.#roundTrip.isMeasuring) this.ping();
+  }
+
   #hold(frame: Uint8Array): void {
     if (this.#move === null) return this.#receive(frame);
     this.#move.held.push(frame);
@@ -276,6 +286,7 @@ export class PeerLink {
     if (this.#state === 'ended') return;
     this.receivedFrames++;
     this.#receivedAt = this.clock.now();
+    this.#unansweredSince = null;
     if (this.#state === 'suspect') {
       this.#state = 'up';
       this.events.changed();

@@ -31,7 +31,7 @@ export class RoundTripMeter {
 
   /** Whether the next ping would be timed, and {@link usualMs} needs it. */
   get needsSample(): boolean {
-    return this.usualMs === null && !this.#isMeasuring;
+    return this.usualMs === null && !this.isMeasuring;
   }
 
   /** How long the timed ping has waited for its pong; 0 if there is none. */
@@ -46,7 +46,7 @@ export class RoundTripMeter {
     // The first measurement waits too: when a room starts, its links have more important things to send.
     const everyMs =
       ms === null ? heartbeatMs.small : roundTripEveryMs[ms > slowRoundTripMs ? 'small' : size];
-    return this.clock.now() - this.#measuredAt >= everyMs && !this.#isMeasuring;
+    return this.clock.now() - this.#measuredAt >= everyMs && !this.isMeasuring;
   }
 
   /** Notes that a ping is sent. Returns its number. */
@@ -73,7 +73,7 @@ export class RoundTripMeter {
   }
 
   /** Whether a timed ping still awaits its pong. After a long wait another ping is due, which shows if that one is lost. */
-  get #isMeasuring(): boolean {
+  get isMeasuring(): boolean {
     return this.#ping !== null && this.clock.now() - this.#askedAt <= meshLimits.downAfterMs;
   }
 }

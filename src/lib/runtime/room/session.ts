@@ -319,6 +319,7 @@ export class RoomSession implements RoomHandle {
     await this.files.load();
     await configStore.load();
     if (this.id === this.founder && !configStore.newest) await configStore.update(() => ({}));
+    this.stretcher.begin();
     this.#reportLater();
     this.relays.begin();
     const over = (): boolean => this.#left || this.run !== null;
@@ -440,6 +441,7 @@ export class RoomSession implements RoomHandle {
     if (this.#left) return;
     this.#left = true;
     this.relays.end();
+    this.stretcher.end();
     this.writer.close();
     this.lieRepeater.close();
     this.traceSender.cancelTimer();
@@ -670,7 +672,6 @@ export class RoomSession implements RoomHandle {
   #reportLater(): void {
     if (this.#left) return;
     const members = this.relays.messenger.linked().length + 1;
-    this.stretcher.update();
     this.reporter.tick(members);
     this.facilitatorPresence.tick();
     this.invitations.tick();

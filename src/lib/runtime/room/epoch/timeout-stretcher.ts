@@ -6,6 +6,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { delayMsMax, profiles, stretchFor } from '#protocols/shared/contract/timing.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
+import { periodicCheckSlackMs } from '#runtime/platform/clock.ts';
 import type { DelayReport, TabLagReport } from '../messages.ts';
 import type { RoomSession } from '../session.ts';
 import type { EpochRun } from './epoch-run.ts';
@@ -43,13 +44,25 @@ export class TimeoutStretcher {
   #period = { since: -Infinity, lastAt: -Infinity };
   #lag: TabLagReport | null = null;
   #waitedMs = 0;
+  #hasEnded = false;
 
   constructor(session: RoomSession, { isGroup }: { readonly isGroup: boolean }) {
     this.#session = session;
     this.#isGroup = isGroup;
   }
 
-  /** Call it every second or two, and when the room config changes. */
+  /** Updates as often as the links are checked, until {@link end}. */
+  begin(): void {
+    if (this.#hasEnded) return;
+    this.update();
+    this.#session.clock.setTimeout(() => this.begin(), meshLimits.tickMs, periodicCheckSlackMs);
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+  }
+
+  /** Also call it when the room config changes. */
   update(): void {
     const waitedMs = this.#measure();
     const { run } = this.#session;

@@ -8,8 +8,9 @@ import { isTemporaryFailure } from './lib/runtime/version/retry.ts';
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
+const query = new URLSearchParams(location.search);
 /** The build version, which the registering page passes in this worker's URL. */
-const version = new URLSearchParams(location.search).get('version') ?? '';
+const version = query.get('version') ?? '';
 const ownCache = `${scope} ${version}`;
 
 /** The limit on concurrent downloads while caching. More would slow down the page and other devices nearby. */
@@ -21,8 +22,10 @@ const answerMs = 4_000;
 const isImmutable = (url: string): boolean => url.startsWith(`${scope}_app/immutable/`);
 
 worker.addEventListener('install', (event) => {
+  // A guest's copy begins empty, and gets only the files that the tabs ask for.
+  const copy = query.has('guest') ? caches.open(ownCache) : copyBuild();
   // It is safe to activate at once, because this worker also serves the cached files of older tabs' versions.
-  event.waitUntil(copyBuild().then(() => worker.skipWaiting()));
+  event.waitUntil(copy.then(() => worker.skipWaiting()));
 });
 
 worker.addEventListener('activate', (event) => event.waitUntil(worker.clients.claim()));

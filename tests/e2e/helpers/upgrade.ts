@@ -99,8 +99,10 @@ export async function startUpgradableServer(): Promise<UpgradableServer> {
 /** Waits until the browser has the whole copy of `version`, and the service worker with it serves `page`. */
 export async function expectCachedVersion(page: Page, version: string): Promise<void> {
   const serving = () =>
-    page.evaluate(() => decodeURIComponent(navigator.serviceWorker.controller?.scriptURL ?? ''));
-  await expect.poll(serving, { timeout: 60_000 }).toContain(version);
+    page.evaluate(() =>
+      decodeURIComponent(navigator.serviceWorker.controller?.scriptURL.split('?')[1] ?? ''),
+    );
+  await expect.poll(serving, { timeout: 60_000 }).toBe(`version=${version}`);
 }
 
 /**

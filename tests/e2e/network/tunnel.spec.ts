@@ -63,7 +63,29 @@ test('a guest gets all code of a room in few requests, and asks for nothing whil
   await page.clock.fastForward('05:00');
   await enterName(page, 'Ben');
   await expect(page.getByText('There is no room with this code')).toBeVisible();
-  expect(tunnel.asked.filter((path) => /version\.json|service-worker/.test(path))).toEqual([]);
+  expect(tunnel.asked.filter((path) => /(version|files)\.json/.test(path))).toEqual([]);
+});
+
+test('a guest keeps a file that he has loaded, also if the HTTP cache drops it', async ({
+  page,
+  tunnel,
+}) => {
+  const path = readMemberFiles().tendermint[0];
+  const isLoaded = () => page.evaluate(async (url) => (await fetch(url)).ok, path);
+  await page.goto(roomLink);
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  expect(await isLoaded()).toBe(true);
+  await expect.poll(() => page.evaluate((url) => caches.match(url).then(Boolean), path)).toBe(true);
+
+  const browser = await page.context().newCDPSession(page);
+  await browser.send('Network.clearBrowserCache');
+  tunnel.refuses = () => true;
+  expect(await isLoaded()).toBe(true);
+
+  // As the visitor of another page, he gets the whole copy.
+  tunnel.refuses = () => false;
+  await followLink(page, '#/about');
+  await expectCachedVersion(page, builtVersion());
 });
 
 test('a page asks for five files at a time', async ({ page }) => {

@@ -24,7 +24,7 @@
 
   timeOfflineCopy(
     () => app,
-    () => isRoom(page.route.id) || isDemoStart(page.route.id),
+    () => (isRoom(page.route.id) ? 'room' : isDemoStart(page.route.id) ? 'demo start' : 'other'),
   );
 
   async function open(): Promise<App> {

@@ -1,5 +1,6 @@
 /** Decides when this tab lets the offline copy download: not during a start, and never as somebody's guest. */
 import {
+  keepGuestFiles,
   pauseOfflineCopy,
   pauseOwnOfflineCopy,
   scheduleOfflineCopy,
@@ -12,16 +13,23 @@ const startMs = 10_000;
 /**
  * Call it while a component initializes.
  * @param appOf returns `null` until the app has loaded
- * @param isRoomPage whether the address is that of a room, or of a demo's start
+ * @param pageOf what the address is of
  */
-export function timeOfflineCopy(appOf: () => App | null, isRoomPage: () => boolean): void {
+export function timeOfflineCopy(
+  appOf: () => App | null,
+  pageOf: () => 'room' | 'demo start' | 'other',
+): void {
   const header = $derived(appOf()?.screens.own?.view?.header);
-  const isInRoom = $derived(isRoomPage());
+  const isInRoom = $derived(pageOf() !== 'other');
+  /** A founder and a demo's tabs are members before their address is the room's. */
+  const isAtDoor = $derived(pageOf() === 'room' && !appOf()?.screens.own);
   const isHost = $derived(header !== undefined && (header.facilitator || header.isDemo));
   /** Changes whenever something starts. */
   const stage = $derived(`${isInRoom} ${header?.code} ${header?.epoch}`);
   let settledStage = $state('');
   const isStarting = $derived(isInRoom && settledStage !== stage);
+
+  $effect(() => void (isAtDoor && keepGuestFiles()));
 
   $effect(() => {
     const started = stage;

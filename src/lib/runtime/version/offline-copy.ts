@@ -8,6 +8,7 @@ const pauseMs = 2_000;
 const keepAliveMs = 10_000;
 /** The version is in the URL, not in the script. A changed script would let the browser start a download at any time. */
 const script = `service-worker.js?${new URLSearchParams({ version: buildVersion })}`;
+const guestFlag = '&guest';
 
 let schedule: AbortController | null = null;
 /** Whether this page has asked a service worker for the copy. */
@@ -21,6 +22,23 @@ export function scheduleOfflineCopy(): () => void {
   const own = (schedule = new AbortController());
   if (!import.meta.env.DEV) registerWhenQuiet(own.signal).catch(() => undefined);
   return () => own.abort();
+}
+
+/**
+ * Lets the service worker keep the files that this browser loads from now on, and download no others. A room needs them
+ * after its server has gone, and the HTTP cache may drop them. A whole copy stays as it is. Never rejects.
+ */
+export async function keepGuestFiles(): Promise<void> {
+  if (import.meta.env.DEV) return;
+  try {
+    const known = await navigator.serviceWorker.getRegistration();
+    const worker = known?.installing ?? known?.waiting ?? known?.active;
+    if (worker && !worker.scriptURL.endsWith(guestFlag)) return;
+    const registration = await navigator.serviceWorker.register(script + guestFlag);
+    registration.active?.postMessage(buildVersion);
+  } catch {
+    // Without a service worker, as over plain http, only the HTTP cache keeps the files.
+  }
 }
 
 /** Pauses the download, whichever tab has begun it. Returns a function that ends this pause. */

@@ -272,6 +272,17 @@ describe('faults', () => {
     );
   });
 
+  test('a slow tab is not called faulty', () => {
+    const slow: Change = { slow: { why: 'late', ms: 1_200 } };
+    expect(words(pictureOf('raft', [{}, slow, slow]))).toBe(
+      'Ben’s tab is slow. | Messages reach it late. Cleo is slow too.',
+    );
+    const fast: Change = { clock: { rate: 10, offsetMs: 0 } };
+    expect(words(pictureOf('raft', [{}, slow, fast]))).toMatch(
+      /^Cleo’s clock runs fast\.(?!.*Ben)/,
+    );
+  });
+
   test('a slow disk is named beside a crash, if the quorum needs that disk', () => {
     const slow: Change = { disk: slowDisk(5_000) };
     expect(words(pictureOf('raft', [{}, crashed, slow]))).toMatch(/Cleo’s disk is slow\.$/);

@@ -30,6 +30,7 @@ import {
   successionSentence,
   vacancySentence,
   whyAway,
+  type Predicate,
 } from './phrases.ts';
 import { mayTakePart } from './reach.ts';
 import { laggardsOf, leftAloneOf, type Situation, standsStill, standstillMs } from './situation.ts';
@@ -418,24 +419,25 @@ export function behindLine(situation: Situation): HeadlineLine | null {
   };
 }
 
-/** The headline for a wrong clock, a slow or lying disk, or a slow tab. Lost writes come first, then this screen's replica. */
+/** The headline for a wrong clock, a slow or lying disk, or else a slow tab. Lost writes come first, then this screen's replica. */
 export function deviceLine(situation: Situation): HeadlineLine | null {
   const { up, you } = situation;
-  const faulty = up.filter((seat) => deviceFaults(seat).length > 0 || seat.slow);
+  const faulty = up.filter((seat) => deviceFaults(seat).length > 0);
+  const named = faulty.length > 0 ? faulty : up.filter(({ slow }) => slow);
   const lossy = faulty.filter(({ hasLostWrites }) => hasLostWrites);
-  const gravest = lossy.length > 0 ? lossy : faulty;
+  const gravest = lossy.length > 0 ? lossy : named;
   const seat = gravest.find((one) => one === you) ?? gravest[0];
   if (!seat) return null;
   const fault = deviceFaultOf(seat);
-  const others = faulty.filter((one) => one !== seat);
+  const others = named.filter((one) => one !== seat);
+  const alike: Predicate =
+    faulty.length > 0 ? ['has a fault', 'have a fault'] : ['is slow', 'are slow'];
   return {
     topic: 'device',
     title: [deviceFaultSentence(situation, seat, fault)],
     reason: sentences(
       fault.effect,
-      others.length > 0
-        ? `${clause(situation, others, ['has', 'have'])} a fault too.`
-        : progressSentence(situation),
+      others.length > 0 ? `${clause(situation, others, alike)} too.` : progressSentence(situation),
     ),
     tone: 'warning',
     why: fault.why,

@@ -11,7 +11,7 @@ import type { Situation } from './situation.ts';
 import { isUntrusted } from '#runtime/cluster/verdicts.ts';
 
 /** A verb phrase in its singular and plural forms: `['leads', 'lead']`. The subject "you" takes the plural. */
-type Predicate = readonly [singular: string, plural: string];
+export type Predicate = readonly [singular: string, plural: string];
 
 /** Joins the parts that are not empty. */
 export const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>

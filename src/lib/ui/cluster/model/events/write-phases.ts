@@ -155,9 +155,13 @@ export function writePhasesOf(
     (sent) => lastMessages.has(sent) || (follows(sent) && causes.isCredible(sent)),
   );
 
+  // Confirmed messages come first, so that an invented one cannot take the place of a real one on its link.
+  const confirmedFirst = ofWrite
+    .filter(isOfPhase)
+    .sort((a, b) => Number(causes.isReceived(b)) - Number(causes.isReceived(a)));
   const phases: WritePhase[] = [];
   const earlier = new Set<Sent>();
-  for (const group of groupsOf(ofWrite.filter(isOfPhase))) {
+  for (const group of groupsOf(confirmedFirst)) {
     if (!leadsToExecution(group, { causes, executions })) continue;
     const ready = group.filter(({ step }) => {
       const cause = causes.pathTo(step, origins)?.find(isOfPhase);

@@ -13,6 +13,7 @@ import { headlineOn } from '../fuzzer/headline-check.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import { measureTraffic } from '../traffic.ts';
+import { letPhoneLead } from '../venue/situations.ts';
 import { cutOff, healLinks, press, sendCommand, startLying, writeKey } from './helpers/actions.ts';
 import {
   convictedNamesOn,
@@ -156,7 +157,10 @@ if (isFullSize) {
   test('after the crash of the leader, a phone says what the lecturer’s laptop says, and nobody turns grey', () =>
     inRoom(
       async (room, [ana]) => {
+        // Ana leads first, and the screen of a leader says “you”.
+        await letPhoneLead(room);
         const crashed = await waitForLeader(room, room.people);
+        await room.pass(4_000);
         const grey = new Set<number>();
         room.onPoll = () => room.people.forEach((one) => grey.add(greyOn(one)));
         await press(room, crashed, 'Crash');
@@ -173,7 +177,7 @@ if (isFullSize) {
         expect([...grey]).toEqual([0]);
       },
       { people, keepWriting: true },
-      // With this seed Ana does not become the leader, whose screen says “you”.
+      // With this seed Ana does not become the leader again.
       8,
     ));
 

@@ -66,7 +66,7 @@ test.each(bySuiteSize({ quick: [['raft', 'stalls']], full: rowsOf(['raft', 'pbft
   },
 );
 
-test.each(bySuiteSize({ quick: [0], full: [0, 300, 600, 900, 1_200] }))(
+test.each(bySuiteSize({ quick: [900], full: [0, 300, 600, 900, 1_200] }))(
   'a Raft leader outlasts a sudden jump of the round trip, %i ms after a write',
   (pauseMs) =>
     inRoom(async (room, [ana]) => {

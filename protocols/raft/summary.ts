@@ -21,6 +21,7 @@ export function summarize(state: Readonly<RaftState>): ReplicaSummary {
   return {
     ...summarizeLog(state),
     role: role.name === 'preCandidate' ? 'candidate' : role.name,
+    ...(role.name === 'preCandidate' && { isPreCandidate: true }),
     votedFor,
     votes: role.name === 'candidate' || role.name === 'preCandidate' ? [...role.grantedBy] : [],
     match,

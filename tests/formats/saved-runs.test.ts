@@ -8,7 +8,7 @@ import { headlineOf } from '#ui/cluster/headline/headline.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { setupFromSavedRun } from '#ui/screens/saved-run/continue-run.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
-import type { RunPlayback } from '#ui/screens/saved-run/playback-builder.ts';
+import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
 import { openBlob } from '#runtime/budget/input-file.ts';
 import { readRunFile } from '#runtime/replay/run-file.ts';
 import { present } from '../setup/present.ts';
@@ -49,7 +49,7 @@ async function open(path: string) {
 }
 
 /** The last picture, in the form of `expected.json`. */
-function endOf({ moments }: RunPlayback) {
+function endOf({ moments }: StageHistory) {
   const { header, seats, store, convictions, isForked: isProved } = present(moments.at(-1)).picture;
   return {
     protocol: header.protocol,
@@ -67,7 +67,7 @@ function endOf({ moments }: RunPlayback) {
 }
 
 /** What needs no core, at any time of the run. */
-function storyOf({ moments, events }: RunPlayback) {
+function storyOf({ moments, events }: StageHistory) {
   const pictures = moments.map(({ picture }) => picture);
   const flights = pictures.flatMap(({ flights }) => flights);
   const seats = pictures.flatMap(({ seats }) => seats);

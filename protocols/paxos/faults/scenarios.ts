@@ -126,16 +126,18 @@ export const scenarios: readonly Scenario[] = [
     ],
   ),
   scenarioOf('gaps', newLeaderFindsGaps, 'Ana will lead, and send three commands.', [
-    captionAt(
-      790,
-      'Crash',
-      'Ana has proposed slots 1, 2 and 3, and has crashed. Only slot 3 has reached Ben.',
-    ),
-    captionAt(
-      1_100,
-      'No-ops',
-      'Ben leads. “Pizza” may be chosen, so it keeps slot 3. No promise reports slots 1 and 2, so they get no-ops.',
-    ),
+    {
+      at: 790,
+      title: 'Crash',
+      text: 'Ana has proposed slots 1, 2 and 3, and has crashed. Only slot 3 has reached Ben.',
+      slot: 3,
+    },
+    {
+      at: 1_100,
+      title: 'No-ops',
+      text: 'Ben leads. “Pizza” may be chosen, so it keeps slot 3. No promise reports slots 1 and 2, so they get no-ops.',
+      slot: 3,
+    },
   ]),
   scenarioOf(
     'collision',

@@ -203,7 +203,7 @@ export class ClusterInvariants implements Checker<RaftMessage, RaftState, RaftNo
           (role.name !== 'leader' || entry.term !== currentTerm) &&
           !this.#mayBeByzantine(entry)
         ) {
-          const origin = `was made by ${self}, who did not lead its term`;
+          const origin = `is in the log of ${self}, but no leader of that term has made it`;
           this.#violations.fail('I13', `entry ${index} of term ${entry.term} ${origin}`);
         }
       } else if (recorded.before !== previous || !isSame(recorded.entry, entry)) {

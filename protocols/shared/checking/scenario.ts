@@ -11,6 +11,8 @@ export interface CaptionedStop {
   readonly steps?: readonly ScriptStep[];
   /** What there is to see at this moment, in a sentence or two. */
   readonly text: string;
+  /** The slot that the text is about, for a protocol's picture that shows one slot. */
+  readonly slot?: number;
 }
 
 /** One way to play the script. */

@@ -29,9 +29,7 @@ export async function stopAt(page: Page, kind: string): Promise<void> {
   await press(deskOn(page).getByRole('button', { name: /^Stop at/ }));
   await press(page.getByRole('checkbox', { name: kind, exact: true }));
   await press(buttonNamed(page, 'Done'));
-  await expect(
-    buttonNamed(page, 'Let all go').or(buttonNamed(page, 'Start the clocks')),
-  ).toBeVisible();
+  await expect(buttonNamed(page, 'Let all go')).toBeVisible();
 }
 
 /** Opens the newest message of `kind` whose row says `route`, such as `from Ben`. */

@@ -96,7 +96,7 @@ test('a Raft follower forks the log with two copies of its leader’s message', 
     await press(sendButtonOn(page));
     await expect(reactionsOn(page)).toContainText(new RegExp(`Accepted\\s+${word}`));
   }
-  await press(buttonNamed(page, 'Start the clocks'));
+  await press(buttonNamed(page, 'Let all go'));
   await expectFork(page);
 });
 

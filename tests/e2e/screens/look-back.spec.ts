@@ -46,7 +46,9 @@ test('a leader that was cut off sees its dropped entry again, and cannot be cras
   await expectCommandDone(page, 'put fate = dropped');
 
   await openDetails(page, 'Log');
-  const dropped = page.getByTitle(new RegExp(`^${name}, .*dropped`));
+  const dropped = page
+    .getByLabel('Logs as known later')
+    .getByTitle(new RegExp(`^${name}, .*dropped`));
   await press(page.getByRole('textbox', { name: 'Command' }));
   await press(commandOutcomeLine(page, 'put fate = dropped').getByRole('button'));
   await expect(bar(page)).toContainText('the room goes on');

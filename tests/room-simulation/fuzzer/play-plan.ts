@@ -4,10 +4,12 @@ import { SimulatedRoom, RoomFailure, type RoomSetup } from '../simulated-room.ts
 import type { Person } from '../person.ts';
 import { venues, type VenueName } from '../world/venue.ts';
 import { fuzzActions } from './acts/index.ts';
+import { CommitCountCheck } from './commit-count-check.ts';
 import { checkFaces } from './face-check.ts';
 import { checkForecasts } from './forecast-check.ts';
 import { checkFirstLie, findNonVoter } from './first-lie-check.ts';
 import { BoardCheck } from './groups/board-check.ts';
+import { LookBackCheck } from './look-back-check.ts';
 import { FuzzOracle, type Harm } from './oracle.ts';
 import { describeScreen } from './screen-snapshots.ts';
 import { roomSetupOfSeed, fuzzStepsOfSeed, type FuzzPlan, type FuzzStep } from './plan.ts';
@@ -50,8 +52,10 @@ class Player {
   beforeHarm: readonly FuzzStep[] = [];
   readonly reached = new Set<RareState>();
   readonly savedRun: SavedRunCheck;
+  readonly lookBack: LookBackCheck;
   readonly #room: SimulatedRoom;
   readonly #oracle: FuzzOracle;
+  readonly #commitCounts: CommitCountCheck;
   readonly #narrate: StepLogger | undefined;
 
   constructor(room: SimulatedRoom, narrate?: StepLogger) {
@@ -59,8 +63,11 @@ class Player {
     this.#oracle = new FuzzOracle(room);
     this.#narrate = narrate;
     this.savedRun = new SavedRunCheck(room);
+    this.lookBack = new LookBackCheck(room);
+    this.#commitCounts = new CommitCountCheck(room, this.#oracle);
     room.onPoll = () => {
       this.#oracle.look();
+      this.#commitCounts.look();
       this.savedRun.look();
       for (const name of rareStatesIn(room, this.#oracle, this.reached)) this.reached.add(name);
     };
@@ -126,6 +133,7 @@ class Player {
     if (step.isDouble && person.isLooking) act();
     await room.pass(Math.max(step.pauseMs, fuzzActions[step.act].lastsMs ?? 0));
     await fuzzActions[step.act].check?.(context);
+    this.lookBack.look(person);
     return true;
   }
 
@@ -143,6 +151,7 @@ class Player {
     const recovered = script
       ? await new ScriptCheck(script, this.#oracle, (line) => this.#tell(line)).run()
       : await new RecoveryCheck(this.#room, this.#oracle).run();
+    await this.#commitCounts.expectAllCounted();
     await checkFaces(this.#room);
     // The crash of a voter may end the view, and so hide from the check of the first lie that a backup has left it.
     const nonVoter = findNonVoter(
@@ -196,6 +205,8 @@ function playOnce({ seed, setup, script, act, isUnsaved }: Play, narrate?: StepL
       await act(player);
       recovered = await player.recover();
       await checkFirstLie(room, seed);
+      player.lookBack.compareAll();
+      narrate?.(`Look back says the same of ${player.lookBack.compared} moments.`);
       const compared = isUnsaved ? 0 : await player.savedRun.run();
       narrate?.(`The saved run has the same verdict in ${compared} periods.`);
     } catch (error) {

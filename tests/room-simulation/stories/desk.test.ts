@@ -373,13 +373,14 @@ test('a saved run has the acts, plays again and goes on in the simulator; an ano
     await room.pass(1_000);
     closeDesk(ana);
     await expectOnScreens(room, room.people, convictedNamesOn, ['Ana']);
-    const isAct = (line: string): boolean => /clocks|holds|edited/.test(line);
+    const isAct = (line: string): boolean => /clocks|holds|edited|delivers/.test(line);
     const acts = eventsOn(ben).filter(isAct);
     expect(acts).toEqual([
       'Ana allowed stopping the clocks',
       'Ana holds PRE-PREPARE to Ben, Cleo and Dan',
       'Ana has stopped the clocks',
-      'Ana sends an edited PRE-PREPARE to Ben, Cleo and Dan',
+      'Ana sends an edited PRE-PREPARE to Ben',
+      'Ana delivers PRE-PREPARE to Cleo and Dan',
       'The clocks run again',
     ]);
 

@@ -63,9 +63,9 @@ test.each(bySuiteSize<ProtocolName[]>({ quick: ['raft'], full: ['raft', 'pbft', 
           await room.pass(1_000);
         }
         const { file } = await saveRun(room, ana);
-        const { steps } = await playSavedRun(file, await replayFile(file), () => undefined);
+        const { moments } = await playSavedRun(file, await replayFile(file), () => undefined);
         const live = countArrowsAgainst(gunzipText(file), present(viewOf(ben).steps));
-        const saved = countArrowsAgainst(gunzipText(file), present(steps.get(1)));
+        const saved = countArrowsAgainst(gunzipText(file), moments.at(-1).picture.steps);
         expect([live.wrong, live.missing, saved.wrong, saved.missing]).toEqual([0, 0, 0, 0]);
         expect(live.right).toBeGreaterThan(20);
         expect(saved.right).toBeGreaterThanOrEqual(live.right);

@@ -85,7 +85,7 @@ async function playAnonymously(room, viewer) {
   const text = gunzipText(file);
   const starts = [...secrets, ...words].map((secret) => secret.slice(0, 8));
   expect(starts.filter((start) => text.includes(start))).toEqual([]);
-  return { picture, fork: run.forks.get(1) };
+  return { picture, fork: picture.forensics.fork };
 }
 
 test('an anonymous run shows a conviction, without the liar’s words or signatures', () =>

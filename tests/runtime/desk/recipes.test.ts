@@ -131,6 +131,9 @@ test.each([
     cluster.write(leader, 'soup');
     expect(cluster.state(leader).preparedFor).toBeNull();
     expect(cluster.differ(a, victim) || isProven(cluster)).toBe(true);
-    expect(cluster.deeds.map(({ act }) => act)).toEqual(['edit']);
+    expect(cluster.deeds.map(({ act, peers }) => [act, peers.length])).toEqual([
+      ['edit', 1],
+      ['deliver', 2],
+    ]);
   },
 );

@@ -6,7 +6,7 @@ import { faultlessDevice } from '#runtime/controls/actions.ts';
 import { ReplicaRecorder } from '#runtime/tab/replica/recorder.ts';
 import { inCausalOrder, type StepPosition } from '#runtime/replay/causal-order.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
-import type { RunPlayback } from '#ui/screens/saved-run/playback-builder.ts';
+import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
 import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import type { RecordedIncarnation } from '../../protocols/fixtures/recordings.ts';
@@ -17,7 +17,7 @@ import { bySuiteSize } from '../../setup/suite-size.ts';
 
 async function shown(
   ...given: Parameters<typeof savedRunFileOf>
-): Promise<{ readonly replayed: ReplayedRun; readonly run: RunPlayback }> {
+): Promise<{ readonly replayed: ReplayedRun; readonly run: StageHistory }> {
   const file = await savedRunFileOf(...given);
   const replayed = await replaySavedRun(file, () => undefined);
   if (!replayed.ok) throw new Error(replayed.error);
@@ -52,7 +52,7 @@ describe.each(
     expect(times).toEqual(times.toSorted((a, b) => a - b));
     expect(run.events.length).toBeGreaterThan(10);
     for (const { moment } of nonEmpty(run.events)) expect(times).toContain(moment);
-    expect(run.steps.get(1)?.chart.points.length).toBeGreaterThan(receiptsMin / 5);
+    expect(run.moments.at(-1).picture.steps.chart.points.length).toBeGreaterThan(receiptsMin / 5);
   });
 
   test('has no message that arrives before it left', () => {

@@ -138,6 +138,8 @@ const commonFieldSchemas = {
   configuration: configurationSchema,
   /** Set when the replica detected a violation of its fault model and stopped voting. */
   assumptionBroken: v.nullable(untrustedText('words', textSchema(400))),
+  /** Set while a candidate only asks for pre-votes. Its `term` is still the old one. */
+  isPreCandidate: v.exactOptional(v.literal(true)),
   /** Set while a replica without a disk fetches what it forgot in a crash. Until then it counts as down. */
   isRecovering: v.exactOptional(v.literal(true)),
   /**

@@ -52,7 +52,7 @@ import { SlowWrite } from '#ui/screens/room/slow-write.ts';
 import { SuggestionTracker } from '#ui/screens/room/suggestions/suggestion-tracker.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import { withModeratedPrints } from '#ui/cluster/model/prints.ts';
-import type { RoomView } from '#ui/screens/room/room-view.ts';
+import type { RoomMoment, RoomView } from '#ui/screens/room/room-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import {
   createTextFilter,
@@ -410,17 +410,21 @@ export class RoomScreen {
       tabUrl: tab.inviteHash,
       isDemo: isDemo(),
     };
-    const { forensics, ...present } = cluster.present(seats, reach);
-    const sent = cluster.presenter ? messagesSentIn(cluster.presenter.state) : {};
-    const events = cluster.eventLog.lines;
-    const picture = cluster.history.keep({ ...present, header, events }, now, sent);
+    const dock = { docked: reach.docked, card: reach.card };
+    const dockedSeat = seats.find(({ id }) => id === dock.docked);
+    const state = cluster.presenter?.state;
+    const sent = state ? messagesSentIn(state) : {};
+    const moment: RoomMoment = {
+      ...cluster.present(seats, dock),
+      header,
+      counts: state ? this.#measurements.countsIn(state, now) : null,
+      dockedLies: dockedSeat ? { seat: dockedSeat, liar: dock.card?.forensics.liar ?? null } : null,
+      vitals: tabHealthOf(session, state?.seats ?? {}, tab.facts().storage),
+    };
+    const picture = cluster.history.keep(moment, now, sent, cluster.eventLog.lines);
     const slowWrite = this.#slowWrite.update(picture, now);
-    const reports = seats.map((seat) => {
-      const leaderChanges = cluster.presenter?.state.seats[seat.id]?.leaderChanges ?? [];
-      return { ...seat, leaderChanges };
-    });
-    const counts = this.#measurements.counts(reports, sent, now);
-    return { picture, slowWrite, counts, forensics, hall, seatPlan, guests, mayOrder };
+    const docked = picture.dockedLies && dockedReplicaOf(picture.dockedLies.seat, dock.card);
+    return { picture, slowWrite, docked, hall, seatPlan, guests, mayOrder };
   }
 
   /** Builds a snapshot of all that this screen knows now. */
@@ -430,18 +434,16 @@ export class RoomScreen {
     const { header, seats } = picture;
     const { presenter, eventLog } = this.cluster;
     const { shown } = this.reach.desks;
-    const docked = seats.find(({ id }) => id === this.reach.docked);
-    const liar = stage.forensics?.liar ?? null;
-    const { signaling, storage } = this.#member.tab.facts();
+    const liar = picture.forensics?.liar ?? null;
+    const { signaling } = this.#member.tab.facts();
     return {
       ...picture,
       ...stage,
       events: eventLog.lines,
-      steps: presenter?.steps ?? null,
+      hasEarlierRecord: this.cluster.record.hasEarlierPieces,
       isPastCoarse: Boolean(session.run?.membership.isLarge) && !this.#showsAllSteps,
       desk: shown && deskPanelViewInRoom(session, shown, seats),
       replica: replicaPanelViewInRoom(session, { header, seats, liar }),
-      docked: docked ? dockedReplicaOf(docked, this.reach.card) : null,
       leadership: leaderActionsInRoom(this.#handle, seats),
       requestStatus: presenter?.requestStatus.text ?? '',
       faults: this.#ownFaults,
@@ -449,7 +451,6 @@ export class RoomScreen {
       people: peopleViewOf(session),
       linearizability: this.#measurements.linearizability,
       files: withModeratedPrints(session.files.state, session.moderation.rules),
-      vitals: tabHealthOf(session, presenter?.state.seats ?? {}, storage),
       door: doorViewOf(this.#handle),
       rollCall: rollCallViewOf(this.#handle),
       split: roomSplitViewOf(this.#handle, signaling),
@@ -464,8 +465,7 @@ export class RoomScreen {
   /** The card of this member's replica, for the dock of another screen; `null` without a seat. */
   card(): ReplicaCard | null {
     const { session } = this;
-    const { picture, forensics } = this.#stage();
-    const { header, seats } = picture;
+    const { header, seats, forensics } = this.#stage().picture;
     const context = {
       header,
       seats,

@@ -4,7 +4,12 @@ import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
-import { deviceFaults, liarLabels, replicaConditionLabels } from '#ui/cluster/model/seat-text.ts';
+import {
+  deviceFaults,
+  roleLabelOf,
+  liarLabels,
+  replicaConditionLabels,
+} from '#ui/cluster/model/seat-text.ts';
 import { liarStatusOf } from '#runtime/cluster/seat-view.ts';
 import { tabIconOf, type ReplicaSigns } from './tab-icon.ts';
 
@@ -18,7 +23,7 @@ export interface TabStatus {
 /** A leader is shown as such only after this delay, in ms, so the title does not flicker when leaders rotate. */
 const crownAfterMs = 1_000;
 
-type Role = ReplicaSummary['role'];
+type Role = Pick<ReplicaSummary, 'role' | 'isPreCandidate' | 'isRecovering'>;
 
 /** Tracks the status of a session's own replica. It builds no view and never polls, so it suits a hidden tab. */
 export class TabStatusTracker {
@@ -49,18 +54,18 @@ export class TabStatusTracker {
   #onEvent(event: SessionEvent): void {
     const { id, machine } = this.#session;
     if (event.type === 'steps' && event.from !== id) return;
-    if (event.type === 'steps') this.#onRole(event.batch.summary.role);
+    if (event.type === 'steps') this.#onRole(event.batch.summary);
     else if (!machine || machine.condition === 'crashed') this.#onRole(null);
     this.#update();
   }
 
   #onRole(role: Role | null): void {
-    if (role !== 'leader') {
+    if (role?.role !== 'leader') {
       this.#cancelCrown();
       this.#role = role;
-    } else if (this.#role !== 'leader') {
+    } else if (this.#role?.role !== 'leader') {
       this.#crownTimer ??= this.#session.clock.setTimeout(() => {
-        this.#role = 'leader';
+        this.#role = role;
         this.#update();
       }, crownAfterMs);
     }
@@ -106,10 +111,11 @@ function describeOwnReplica(
   const cut = others.filter((peer) => session.links.cutOf(peer)).length;
   const links = cut === 0 ? [] : [cut === others.length ? 'cut off' : 'partly cut off'];
   const device = deviceFaults({ ...controls.device, hasLostWrites: lostWrites });
-  const { roles } = protocolNamed(run.setting.protocol).terms;
+  const { terms } = protocolNamed(run.setting.protocol);
   const standing = run.membership.standingOf(id);
-  const roleWord = standing === 'voter' ? (role && roles[role]) || 'replica' : standing;
-  const leads = role === 'leader' && roles.leader !== roles.follower;
+  const roleWord =
+    standing === 'voter' ? (role && roleLabelOf(role, terms)) || 'replica' : standing;
+  const leads = role?.role === 'leader' && terms.roles.leader !== terms.roles.follower;
   const fault = cut > 0 ? 'cut' : device.length > 0 ? 'faulty' : null;
   const mark = liar === 'convicted' ? liar : fault;
   return {

@@ -82,6 +82,8 @@ export function deleteRecordsWhenOrdered({ session, seat, group }: JoinedRoom): 
 }
 
 export class ClusterRecord {
+  /** Whether it has pieces that an earlier page load has written. */
+  hasEarlierPieces = false;
   readonly #session: ScreenSession;
   readonly #limits: RecordLimits;
   readonly #storage: MemberStorage;
@@ -195,6 +197,7 @@ export class ClusterRecord {
     if (unwritten) await this.#write(unwritten);
     const [last, deletions] = await Promise.all([this.#last.load(), this.#storedDeletions.load()]);
     this.#number = Math.max(last ?? -1, unwritten?.number ?? -1);
+    this.hasEarlierPieces = this.#number >= 0 && (await this.#slot(this.#number).load()) !== null;
     // A new record has nothing that an earlier order could mean.
     const ordered = this.#session.recordings.order?.runDeletions ?? 0;
     this.#deletions = deletions ?? 0;
@@ -276,6 +279,7 @@ export class ClusterRecord {
 
   #erase(): void {
     this.#isErased = true;
+    this.hasEarlierPieces = false;
     this.#erasedUpTo = this.#number ?? -1;
     this.#pending = [];
     this.#pendingCharacters = 0;

@@ -67,7 +67,7 @@ export interface SeatView extends ClaimSource, ReplicaSettings {
   readonly heardAgoMs: number | null;
   /** The latest period in which no trace arrived from this seat; `null` if there was none. */
   readonly silence: SilentPeriod | null;
-  /** In a picture of the past: how late this seat's data reached this screen, in ms; 0 if it was not late. */
+  /** In the logs of a past moment: how late this seat's log reached this screen, in ms; 0 if it was not late. */
   readonly heardLaterMs: number;
   /** The evidence that the seat is slow rather than dead; `null` if it is on time or nothing was measured. */
   readonly slow: SeatSlowness | null;
@@ -195,6 +195,12 @@ export function isLeading(seat: SeatView): boolean {
  */
 export const isCountingVotes = ({ role, votes }: ReplicaSummary): boolean =>
   role === 'candidate' && votes.length > 0;
+
+/** How far a replica has committed its log. HotStuff's `commitIndex` ends at a block with commands, before empty ones. */
+export const committedIndexOf = (summary: ReplicaSummary | null): number =>
+  summary
+    ? Math.max(summary.commitIndex, Math.min(summary.lastIndex, summary.executed?.n ?? 0))
+    : 0;
 
 /** Whether the replica has no running process: it has crashed or halted, or was wiped or removed. */
 export const isReplicaDown = ({ condition }: SeatView): boolean =>

@@ -22,7 +22,7 @@ import type { ReplicaHost } from '#runtime/host/host.ts';
 import type { MessageReceipt } from '#runtime/host/receipts.ts';
 import { prepareLieForSigning } from '#runtime/lie/messages.ts';
 import { editMessage, requestForWord, type Editor } from './edit.ts';
-import { MessageList, joined, type DeskRow, type DeskRows } from './message-list.ts';
+import { MessageList, joined, without, type DeskRow, type DeskRows } from './message-list.ts';
 
 /** The desk remembers this many of the messages that a person has sent, counted per receiver. */
 export const deliveriesMax = 128;
@@ -43,6 +43,16 @@ export interface Delivery {
 export interface DeskDeed extends DirectedKind {
   readonly act: 'hold' | 'deliver' | 'drop' | 'repeat' | 'edit';
   readonly peers: readonly ReplicaId[];
+  /** An unchanged message is a lie too, if it goes to a replica that was not its receiver. */
+  readonly isLie: boolean;
+}
+
+/** What a person has done with the message in row `id`, so many `times` in a row. */
+export interface RowAct {
+  readonly act: 'deliver' | 'drop' | 'repeat';
+  readonly id: string;
+  readonly peers: readonly ReplicaId[];
+  readonly times: number;
 }
 
 /** A desk at one moment. Nothing in it changes later. */
@@ -53,6 +63,8 @@ export interface DeskState extends DeskRows {
   readonly deliveries: readonly Delivery[];
   /** How many messages were lost because no more could be held. */
   readonly lost: number;
+  /** `null` once an edit has followed. */
+  readonly lastAct: RowAct | null;
   /** Why the last act did nothing, as a sentence; empty if it worked. */
   readonly problem: string;
 }
@@ -82,8 +94,6 @@ interface PreparedEdit extends ReadyEdit {
   readonly served: readonly ReplicaId[];
 }
 
-const without = <T>(all: readonly T[], some: readonly T[]): T[] =>
-  all.filter((one) => !some.includes(one));
 const among = <T>(all: readonly T[], some: readonly T[]): T[] =>
   all.filter((one) => some.includes(one));
 
@@ -100,6 +110,7 @@ export class Desk {
   #prepared: PreparedEdit | null = null;
   #deliveries: readonly Delivery[] = [];
   #lost = 0;
+  #lastAct: RowAct | null = null;
   #problem = '';
 
   constructor(context: DeskContext) {
@@ -114,6 +125,7 @@ export class Desk {
       preparedFor: this.#prepared?.kind ?? null,
       deliveries: this.#deliveries,
       lost: this.#lost,
+      lastAct: this.#lastAct,
       problem: this.#problem,
     };
   }
@@ -245,21 +257,27 @@ export class Desk {
     const isDone = without(joined(prepared.original, prepared.edited), served).length === 0;
     this.#prepared = isDone ? null : { ...prepared, served };
     this.#list.put(row);
-    this.#sendEdit(row, edit);
+    // It has not left yet, so the unchanged version is delivered, and not repeated.
+    this.#sendEdit({ ...row, heldFor: to }, edit);
     return true;
   }
 
-  #handle(act: 'deliver' | 'drop' | 'repeat', id: string, only?: readonly ReplicaId[]): void {
+  #handle(act: RowAct['act'], id: string, only?: readonly ReplicaId[]): void {
     const row = this.#rowOf(id);
     if (!row) return;
     const possible = act === 'repeat' ? row.peers : row.heldFor;
     const peers = among(possible, only ?? possible);
     if (peers.length === 0) return;
     this.#report(act, row, peers);
-    if (act !== 'repeat') {
-      const mark = act === 'drop' ? 'dropped' : row.mark;
-      this.#list.put({ ...row, heldFor: without(row.heldFor, peers), mark });
-    }
+    const before = this.#lastAct;
+    const times =
+      before?.act === act && before.id === id && isSame(before.peers, peers) ? before.times : 0;
+    this.#lastAct = { act, id, peers, times: times + 1 };
+    this.#list.put({
+      ...row,
+      heldFor: act === 'repeat' ? row.heldFor : without(row.heldFor, peers),
+      droppedFor: (act === 'drop' ? joined : without)(row.droppedFor, peers),
+    });
     if (act === 'drop') return;
     if (row.direction === 'out') this.#sendByHand(row.id, row, peers);
     else this.#context.deliver(peers[0] as ReplicaId, row.envelope);
@@ -306,7 +324,7 @@ export class Desk {
       const receivers = joined(original, edited);
       const lie = this.#lieOf(row, edit, unsigned);
       if (lie) this.#context.onLie(lie);
-      this.#report(lie ? 'edit' : 'deliver', { ...row, direction: 'out' }, receivers);
+      this.#reportSending(row, edit, { isChanged: !isSame(unsigned, row.message), isLie: !!lie });
       const head = lie ? host.stepEdit(sends) : row.envelope;
       // The edit leaves first. Votes for the original could otherwise reach its receiver before it, and make it moot.
       for (const [to, version] of [
@@ -320,8 +338,11 @@ export class Desk {
         this.#sendByHand(row.id, sent, to);
       }
       const current = this.#list.get(row.id);
-      if (current?.direction === 'out')
-        this.#list.put({ ...current, heldFor: without(current.heldFor, receivers) });
+      if (current?.direction === 'out') {
+        const heldFor = without(current.heldFor, receivers);
+        this.#list.put({ ...current, heldFor, droppedFor: without(current.droppedFor, original) });
+      }
+      this.#lastAct = null;
       onChange();
     });
   }
@@ -350,8 +371,25 @@ export class Desk {
     this.#context.send(to, { ...row.envelope, receipt: number });
   }
 
+  /** Reports each version with its own receivers. */
+  #reportSending(
+    { direction, kind, heldFor }: DeskRow,
+    { original, edited }: ReadyEdit,
+    { isChanged, isLie }: Readonly<Record<'isChanged' | 'isLie', boolean>>,
+  ): void {
+    const unchanged = isChanged ? original : joined(original, edited);
+    const held = direction === 'out' ? among(unchanged, heldFor) : [];
+    const deeds = [
+      ['edit', isChanged ? edited : []],
+      ['deliver', held],
+      ['repeat', without(unchanged, held)],
+    ] as const;
+    for (const [act, peers] of deeds)
+      if (peers.length > 0) this.#context.onDeed({ act, direction: 'out', kind, peers, isLie });
+  }
+
   #report(act: DeskDeed['act'], { direction, kind }: DeskRow, peers: readonly ReplicaId[]): void {
-    this.#context.onDeed({ act, direction, kind, peers });
+    this.#context.onDeed({ act, direction, kind, peers, isLie: false });
   }
 }
 

@@ -15,6 +15,8 @@ export const listLimits = {
   /** Rows that are not held: routine ones, and others. Beyond a limit, the oldest go. */
   routine: { rowsMax: 64, charactersMax: 250_000 },
   recent: { rowsMax: 80, charactersMax: 2_000_000 },
+  /** Older rows stay while their kind has no more than `perKindMax`, so that votes do not push out a NEW-VIEW. */
+  rare: { rowsMax: 48, perKindMax: 4 },
   /** Beyond a limit, a message that should be held is lost, as in a full queue. */
   held: { rowsPerSenderMax: 32, charactersMax: 4_000_000 },
 } as const;
@@ -33,15 +35,16 @@ export interface DeskRow {
   readonly characters: number;
   /** Its sender, or all its receivers. */
   readonly peers: readonly ReplicaId[];
-  /** Those of `peers` for which it is held. */
+  /** Those of `peers` for which it is held, and those for which it was dropped and has not travelled since. */
   readonly heldFor: readonly ReplicaId[];
+  readonly droppedFor: readonly ReplicaId[];
   /** How often it came from, or went to, the first of `peers`. */
   readonly count: number;
   /** `edited`: a person made it. `refused`: it came in an envelope with an invalid signature. */
-  readonly mark: 'edited' | 'dropped' | 'refused' | null;
+  readonly mark: 'edited' | 'refused' | null;
 }
 
-type Shelf = keyof typeof listLimits;
+type Shelf = 'held' | 'recent' | 'routine';
 /** The rows, each list oldest first. A list that has not changed stays the same object. */
 export type DeskRows = Readonly<Record<Shelf, readonly DeskRow[]>>;
 
@@ -65,6 +68,21 @@ const charactersIn = (rows: readonly DeskRow[]): number =>
   rows.reduce((sum, { characters }) => sum + characters, 0);
 
 export const joined = <T>(a: readonly T[], b: readonly T[]): T[] => [...new Set([...a, ...b])];
+
+export const without = <T>(all: readonly T[], some: readonly T[]): T[] =>
+  all.filter((one) => !some.includes(one));
+
+/** The rows that `rows`, oldest first, no longer have room for. */
+function surplusOf(rows: readonly DeskRow[], rowsMax: number): readonly DeskRow[] {
+  const { rowsMax: rareMax, perKindMax } = listLimits.rare;
+  const counts = new Map<string, number>();
+  let rare = 0;
+  return rows.toReversed().filter(({ direction, kind }, age) => {
+    const count = (counts.get(direction + kind) ?? 0) + 1;
+    counts.set(direction + kind, count);
+    return age >= rowsMax && (count > perKindMax || ++rare > rareMax);
+  });
+}
 
 export class MessageList {
   rows: DeskRows = { held: [], recent: [], routine: [] };
@@ -119,6 +137,7 @@ export class MessageList {
       characters: json.length,
       peers: known ? joined(known.peers, peers) : peers,
       heldFor: known?.heldFor ?? [],
+      droppedFor: without(known?.droppedFor ?? [], peers),
       count: (known?.count ?? 0) + (isRepeat ? 1 : 0),
       mark: known?.mark === 'edited' ? 'edited' : null,
     };
@@ -137,14 +156,16 @@ export class MessageList {
     );
   }
 
-  /** Adds `row`, or replaces the row with its id. That keeps its place, unless it becomes held or is let go. */
+  /** Adds `row`, or replaces the row with its id. That keeps its place, unless it becomes held, is let go, or is rare. */
   put(row: DeskRow): void {
     const old = this.get(row.id);
     const shelf = shelfOf(row);
+    const rows = this.rows[shelf];
+    const place = old ? rows.indexOf(old) : -1;
+    const isRare = shelf !== 'held' && place < rows.length - listLimits[shelf].rowsMax;
     this.#byId.set(row.id, row);
-    if (old && shelfOf(old) === shelf) {
-      this.#set(shelf, this.rows[shelf].with(this.rows[shelf].indexOf(old), row));
-    } else {
+    if (place >= 0 && !isRare) this.#set(shelf, rows.with(place, row));
+    else {
       if (old) this.#remove(old);
       this.#set(shelf, [...this.rows[shelf], row]);
     }
@@ -153,12 +174,18 @@ export class MessageList {
 
   #trim(shelf: 'routine' | 'recent'): void {
     const { rowsMax, charactersMax } = listLimits[shelf];
-    while (this.rows[shelf].length > rowsMax || charactersIn(this.rows[shelf]) > charactersMax) {
+    const surplus = this.rows[shelf].length > rowsMax ? surplusOf(this.rows[shelf], rowsMax) : [];
+    for (const row of surplus) if (row.id !== this.pinned) this.#forget(row);
+    while (charactersIn(this.rows[shelf]) > charactersMax) {
       const oldest = this.rows[shelf].find(({ id }) => id !== this.pinned);
       if (!oldest) return;
-      this.#remove(oldest);
-      this.#byId.delete(oldest.id);
+      this.#forget(oldest);
     }
+  }
+
+  #forget(row: DeskRow): void {
+    this.#remove(row);
+    this.#byId.delete(row.id);
   }
 
   #remove(row: DeskRow): void {

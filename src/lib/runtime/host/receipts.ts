@@ -5,6 +5,10 @@
  */
 import * as v from 'valibot';
 import { messageKindSchema } from '#protocols/shared/checking/desk-act.ts';
+import {
+  commandsSummarySchema,
+  summarizeBatch,
+} from '#protocols/shared/contract/display/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import type { Effect } from '#protocols/shared/contract/replica.ts';
@@ -17,7 +21,7 @@ import { safeMessageSummary } from './message-summary.ts';
 export const receiptLimits = {
   /** A receipt names at most this many notes, and as many kinds of answers. */
   itemsMax: 6,
-  /** One sender gets at most this many receipts in each period, because each costs a summary and a verification. */
+  /** One sender gets at most this many receipts in each period, because each costs two summaries and a message. */
   perPeriodMax: 16,
   periodMs: 2_000,
 } as const;
@@ -37,8 +41,9 @@ export const receiptSchema = v.strictObject({
   notes: itemsOf(v.unknown()),
   /** The names of the messages that the replica sent to others in return. */
   sent: itemsOf(messageKindSchema),
-  /** How many entries it executed. */
+  /** How many commands it executed, and the last of them. They need not be those of the message. */
   executed: integerSchema,
+  lastExecuted: v.exactOptional(commandsSummarySchema),
   /** Whether it wrote to its disk, or its summary changed. */
   isChanged: v.boolean(),
 });
@@ -64,27 +69,25 @@ export class ReceiptWriter {
     this.#context = context;
   }
 
-  /** `envelope` as it may go on. It asks for no receipt if `from` has had too many. */
-  admit<M>(from: MemberId, envelope: Envelope<M>): Envelope<M> {
-    if (envelope.receipt === undefined) return envelope;
+  /** Counts a receipt as it is written, because a freeze or a pause lets many messages through at once. */
+  #mayWriteTo(sender: MemberId): boolean {
     const now = this.#context.now();
-    const last = this.#periods.get(from);
+    const last = this.#periods.get(sender);
     const { since, count } =
       last && now < last.since + receiptLimits.periodMs ? last : { since: now, count: 0 };
-    this.#periods.set(from, { since, count: count + 1 });
-    if (count < receiptLimits.perPeriodMax && envelope.messages.length === 1) return envelope;
-    const { cluster, incarnation, lamport, clock, steps, messages } = envelope;
-    return { cluster, incarnation, lamport, clock, steps, messages };
+    this.#periods.set(sender, { since, count: count + 1 });
+    return count < receiptLimits.perPeriodMax;
   }
 
   /** Call it when `envelope` is dropped before the core. */
   refused(from: MemberId, { receipt: id }: Envelope<unknown>, refusal: InputRefusal): void {
-    if (id === undefined) return;
+    if (id === undefined || !this.#mayWriteTo(from)) return;
     this.#context.send(from, { id, refusal, notes: [], sent: [], executed: 0, isChanged: false });
   }
 
   /** Runs `step`, which gives the core the message, and reports its effects. */
   observe(from: MemberId, id: number, step: () => readonly Effect<unknown, unknown>[]): void {
+    if (!this.#mayWriteTo(from)) return void step();
     const { self, protocol, state, send } = this.#context;
     const before = structuredClone(protocol.summarize(state));
     const effects = step();
@@ -93,12 +96,18 @@ export class ReceiptWriter {
       .filter(({ to }) => to.some((receiver) => receiver !== self))
       .map(({ message }) => safeMessageSummary(protocol, message).name);
     const notes = effects.filter((effect) => effect.type === 'note').map(({ note }) => note);
+    const executed = effects.flatMap((effect) =>
+      (effect.type === 'apply' || effect.type === 'take') && effect.command
+        ? { command: effect.command }
+        : [],
+    );
     send(from, {
       id,
       refusal: null,
       notes: notes.slice(0, receiptLimits.itemsMax),
       sent: [...new Set(names)].slice(0, receiptLimits.itemsMax),
-      executed: effects.filter(({ type }) => type === 'apply' || type === 'take').length,
+      executed: executed.length,
+      ...(executed.length > 0 && { lastExecuted: summarizeBatch(executed.slice(-1)) }),
       isChanged:
         effects.some(({ type }) => type === 'persist') ||
         !isSame(before, protocol.summarize(state)),

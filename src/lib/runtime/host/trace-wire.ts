@@ -208,7 +208,7 @@ export interface WireTraceEvent<N> {
   readonly lamport: number;
   readonly cause: WireTraceCause;
   readonly effects: readonly WireTraceEffect<N>[];
-  /** Number of omitted effects: of each kind, only the first few are shown. */
+  /** Number of omitted effects: of each kind, only the first few are shown, and the last `apply`. */
   readonly elided: number;
 }
 export type WireTraceEffect<N> = v.InferOutput<ReturnType<typeof wireEffectSchema<N>>>;
@@ -222,9 +222,12 @@ export function toWireTraceEvent<M, S, N>(
   const effects: WireTraceEffect<N>[] = [];
   const counts: Record<string, number> = {};
   let elided = 0;
+  // The last `apply` says how far the step has executed.
+  const lastApply = event.effects.findLast(({ type }) => type === 'apply');
   for (const effect of event.effects) {
     const count = (counts[effect.type] = (counts[effect.type] ?? 0) + 1);
-    const shown = count > effectsPerKindMax ? null : toWireEffect(protocol, effect);
+    const isKept = count <= effectsPerKindMax || effect === lastApply;
+    const shown = isKept ? toWireEffect(protocol, effect) : null;
     if (shown) effects.push(shown);
     else elided++;
   }

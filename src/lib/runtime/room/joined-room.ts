@@ -42,7 +42,10 @@ export type ScreenSession = Pick<
   | 'linearizability'
 > & {
   readonly clockStop: Pick<RoomSession['clockStop'], 'holders' | 'isAllowed'>;
-  readonly desk: Pick<RoomSession['desk'], 'view' | 'watch' | 'mayStep' | 'isUnanswered'>;
+  readonly desk: Pick<
+    RoomSession['desk'],
+    'view' | 'watch' | 'mayStep' | 'isPlainFreeze' | 'isUnanswered'
+  >;
   readonly reporter: Pick<RoomSession['reporter'], 'snapshot'>;
   readonly traceReceiver: Pick<RoomSession['traceReceiver'], 'want'>;
 };

@@ -80,7 +80,6 @@ interface Incarnation {
   readonly replica: Replica<unknown, unknown, unknown>;
   readonly service: Service;
   readonly storage: FaultyStorage;
-  readonly receipts: ReceiptWriter;
   desk: Desk | null;
 }
 
@@ -206,7 +205,7 @@ export class SimulatedMachine {
       relevanceOf: (message) => relevanceOf(replica.state, message),
       onStatement,
     });
-    this.#running = { host, inbound, environment, replica, service, storage, receipts, desk: null };
+    this.#running = { host, inbound, environment, replica, service, storage, desk: null };
     if (this.#createDesk) this.installDesk(this.#createDesk);
     if (this.#areTimersStopped) host.freeze();
     this.paused = false;
@@ -353,14 +352,12 @@ export class SimulatedMachine {
 }
 
 function take(
-  { inbound, receipts, desk }: Incarnation,
+  { inbound, desk }: Incarnation,
   from: MemberId,
   arrival: ReplicaInput<unknown>,
 ): void {
-  if (arrival.type !== 'envelope') return inbound.receive(from, arrival);
-  const envelope = receipts.admit(from, arrival.envelope);
-  if (desk) desk.incoming(from, envelope);
-  else inbound.receive(from, envelope === arrival.envelope ? arrival : { ...arrival, envelope });
+  if (desk && arrival.type === 'envelope') desk.incoming(from, arrival.envelope);
+  else inbound.receive(from, arrival);
 }
 
 export function replicaIdOfNumber(i: number): ReplicaId {

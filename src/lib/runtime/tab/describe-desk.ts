@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
+import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import type { DeskState } from '#runtime/desk/desk.ts';
 import { digestedContentOf, type Editor } from '#runtime/desk/edit.ts';
@@ -12,7 +13,13 @@ import { safeMessageSummary } from '#runtime/host/message-summary.ts';
 import type { DeskView, KnownDigest, RowView } from './desk-view.ts';
 import { describeMessage, describeRequests, payloadSummaryOf } from './message-description.ts';
 
-/** Input that a freeze keeps from the replica. The driver knows what `id` stands for, and which `acts` it has. */
+/** A row before its message is described. A client's commands and an operation have no message. */
+type PlainRow = Omit<RowView, 'summary' | 'description' | 'carries'> & {
+  readonly message: unknown;
+  readonly requests?: readonly ClientMessage[];
+};
+
+/** Input that has not arrived. The driver keeps it, and knows which `acts` it has. */
 export interface WaitingInput extends Pick<RowView, 'id' | 'acts'> {
   readonly state: 'waiting' | 'held';
   readonly from: ReplicaId;
@@ -58,13 +65,11 @@ function factsOf(message: unknown, editor: Editor): MessageFacts {
   return facts;
 }
 
-/** The digests that `sent` name, each with its commands if one of them has those. `sent` has the newest first. */
-function knownDigestsIn(
-  sent: readonly { readonly from: ReplicaId; readonly message: unknown }[],
-  editor: Editor,
-): KnownDigest[] {
+/** The digests that `rows` name, each with its commands if one of them has those. `rows` has the newest first. */
+function knownDigestsIn(rows: readonly PlainRow[], editor: Editor): KnownDigest[] {
   const known = new Map<string, KnownDigest>();
-  for (const { from, message } of sent) {
+  for (const { direction, peers, message } of rows) {
+    const from = direction === 'in' ? (peers[0] as ReplicaId) : editor.self;
     const { content, digest: named, summary } = factsOf(message, editor);
     for (const digest of [content?.digest, named]) {
       if (digest === undefined) continue;
@@ -79,32 +84,19 @@ function knownDigestsIn(
 export function describeDesk(state: DeskState, scene: DeskScene, editor: Editor): DeskView {
   const { held, recent, routine, ...rest } = state;
   const { waiting, timers, waitingOmitted } = scene;
-  const listed = [...held, ...recent.toReversed(), ...routine.toReversed()];
-  const sent = [
-    ...waiting.flatMap(({ id, from, arrival }) =>
-      'envelope' in arrival ? { id, from, message: arrival.envelope.messages[0] } : [],
+  const rows = [
+    ...waiting.map((input) => waitingRow(input, editor)),
+    ...[...held, ...recent.toReversed(), ...routine.toReversed()].map((row) =>
+      listedRow(row, scene.mayEdit && factsOf(row.message, editor).isValid),
     ),
-    ...listed.map(({ id, direction, peers, message }) => {
-      return { id, from: direction === 'in' ? (peers[0] as ReplicaId) : editor.self, message };
-    }),
   ];
-  const digests = knownDigestsIn(sent, editor);
-  const describe = (message: unknown): Pick<RowView, 'summary' | 'description' | 'carries'> => {
-    const { summary, description, carries, digest } = factsOf(message, editor);
-    const named = digests.find((one) => one.digest === digest)?.batch ?? null;
-    return { summary, description, carries: carries ?? named };
-  };
-  const open = sent.find(({ id }) => id === scene.opened);
+  const withMessage = rows.filter(({ message }) => message !== null);
+  const digests = knownDigestsIn(withMessage, editor);
+  const open = withMessage.find(({ id }) => id === scene.opened);
   return {
     ...rest,
     deliveries: rest.deliveries as DeskView['deliveries'],
-    rows: [
-      ...waiting.map((input) => waitingRow(input, editor, describe)),
-      ...listed.map((row) => ({
-        ...listedRow(row, scene.mayEdit && factsOf(row.message, editor).isValid),
-        ...describe(row.message),
-      })),
-    ],
+    rows: rows.map((row) => describeRow(row, digests, editor)),
     opened:
       open && factsOf(open.message, editor).isValid
         ? { id: open.id, message: open.message as object }
@@ -115,45 +107,47 @@ export function describeDesk(state: DeskState, scene: DeskScene, editor: Editor)
   };
 }
 
-type Described = Pick<RowView, 'summary' | 'description' | 'carries'>;
+function describeRow(
+  { message, requests, ...row }: PlainRow,
+  digests: readonly KnownDigest[],
+  editor: Editor,
+): RowView {
+  if (message === null) {
+    const description = requests ? describeRequests(requests) : describeMessage(null);
+    return { ...row, summary: null, description, carries: null };
+  }
+  const { summary, description, carries, digest } = factsOf(message, editor);
+  const named = digests.find((one) => one.digest === digest)?.batch ?? null;
+  return { ...row, summary, description, carries: carries ?? named };
+}
 
-function listedRow(row: DeskRow, mayEdit: boolean): Omit<RowView, keyof Described> {
-  const { id, direction, kind, isRoutine, peers, heldFor, count, mark } = row;
-  const isHeld = heldFor.length > 0;
+function listedRow(listed: DeskRow, mayEdit: boolean): PlainRow {
+  const { envelope: _envelope, characters: _characters, mark, ...row } = listed;
+  const isHeld = row.heldFor.length > 0;
   const acts: RowView['acts'] = [
     ...(isHeld ? (['deliver', 'drop'] as const) : []),
     'repeat',
     ...(mayEdit ? (['edit'] as const) : []),
   ];
-  const state = isHeld ? 'held' : (mark ?? 'passed');
-  return { id, direction, kind, isRoutine, peers, heldFor, count, state, acts };
+  const past = row.droppedFor.length > 0 ? 'dropped' : (mark ?? 'passed');
+  return { ...row, state: isHeld ? 'held' : past, acts };
 }
 
-function waitingRow(
-  { id, acts, state, from, arrival }: WaitingInput,
-  { protocol }: Editor,
-  describe: (message: unknown) => Described,
-): RowView {
-  const common = {
-    id,
-    acts,
-    state,
+function waitingRow({ from, arrival, ...input }: WaitingInput, { protocol }: Editor): PlainRow {
+  const row = {
+    ...input,
     direction: 'in',
     peers: [from],
     heldFor: [],
+    droppedFor: [],
     count: 1,
   } as const;
   if ('envelope' in arrival) {
     const [message] = arrival.envelope.messages;
-    return { ...common, ...classifyMessage(protocol, message), ...describe(message) };
+    return { ...row, ...classifyMessage(protocol, message), message };
   }
-  const isRequests = arrival.type === 'requests';
-  return {
-    ...common,
-    kind: isRequests ? 'requests' : 'operation',
-    isRoutine: false,
-    summary: null,
-    description: isRequests ? describeRequests(arrival.requests) : describeMessage(null),
-    carries: null,
-  };
+  const other = { ...row, isRoutine: false, message: null };
+  return arrival.type === 'requests'
+    ? { ...other, kind: 'requests', requests: arrival.requests }
+    : { ...other, kind: 'operation' };
 }

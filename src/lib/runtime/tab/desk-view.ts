@@ -35,8 +35,9 @@ const rowViewSchema = v.strictObject({
   isRoutine: v.boolean(),
   /** Its sender, or all its receivers. */
   peers: v.array(replicaIdSchema),
-  /** Those of `peers` for which the desk holds it. */
+  /** Those of `peers` for which the desk holds it, and for which it has dropped it. */
   heldFor: v.array(replicaIdSchema),
+  droppedFor: v.array(replicaIdSchema),
   count: integerSchema,
   /** `waiting`: time is frozen, so it has not arrived yet. `held`: a person keeps it back. */
   state: v.picklist(['waiting', 'held', 'passed', 'edited', 'dropped', 'refused']),
@@ -44,6 +45,10 @@ const rowViewSchema = v.strictObject({
   acts: v.array(v.picklist(['deliver', 'drop', 'repeat', 'hold', 'release', 'edit'])),
 });
 export type RowView = DeepReadonly<v.InferOutput<typeof rowViewSchema>>;
+
+/** A plain freeze lets nothing reach the replica. */
+export const actsInPlainFreeze = ({ direction, acts }: RowView): RowView['acts'] =>
+  direction === 'in' ? acts.filter((act) => act === 'edit') : acts;
 
 const knownDigestSchema = v.strictObject({
   digest: digestSchema,
@@ -77,6 +82,15 @@ export const deskViewSchema = v.strictObject({
   stopAt: directedKindsSchema,
   preparedFor: v.nullable(messageKindSchema),
   lost: integerSchema,
+  /** See `RowAct`. */
+  lastAct: v.nullable(
+    v.strictObject({
+      act: v.picklist(['deliver', 'drop', 'repeat']),
+      id: rowIdSchema,
+      peers: v.array(replicaIdSchema),
+      times: integerSchema,
+    }),
+  ),
   problem: untrustedText('words', v.string()),
   /** The replica's timers while its clock stands still, the next one first. Empty while it runs. */
   timers: v.array(

@@ -30,7 +30,7 @@ function goTo(viewer: Person, text: string): void {
 
 /** The entries of `owner` in the picture of the past that are marked as removed later. */
 function removedLaterOn(viewer: Person, owner: Person): string[] {
-  const { id, summary } = pastSeatOn(viewer, owner);
+  const { id, summary } = present(pastOn(viewer).laterLogs.find(({ name }) => name === owner.name));
   const removed = present(pastOn(viewer).removed.get(id));
   return present(summary)
     .log.filter(({ index }) => removed.has(index))

@@ -107,7 +107,10 @@ const nameOfPoint = ({ seat, incarnation, event }: SpaceTimePoint) =>
   `${seat}/${incarnation}/${event?.number}`;
 
 function drawnArrows(steps: readonly TracedStep[]): string[] {
-  const chart = new SpaceTimeChart(() => true);
+  const chart = new SpaceTimeChart(
+    () => true,
+    () => 0,
+  );
   chart.addCut({ updates: [], steps });
   return chart.points.flatMap((point) =>
     point.cause ? `${nameOfPoint(point.cause)} ${nameOfPoint(point)}` : [],

@@ -33,7 +33,7 @@ class DiagramScreen {
   constructor(seed: number, { writes = 3, links = good, pointsMax = 100_000 } = {}) {
     const isTold: ConstructorParameters<typeof SpaceTimeChart>[0] = ({ effects }) =>
       effects.some((one) => one.type === 'note' && !raft.events.isRoutine(one.note as never));
-    this.chart = new SpaceTimeChart(isTold, pointsMax);
+    this.chart = new SpaceTimeChart(isTold, () => this.#now, pointsMax);
     this.room = new TracedRaftCluster(seed, writes, links, (from, batch, now) =>
       this.#order.receive({ type: 'steps', from, batch }, now),
     );

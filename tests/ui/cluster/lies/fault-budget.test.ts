@@ -56,7 +56,6 @@ it('counts a replica as lying if it says so and is heard', () => {
     countActiveLiars(budgetOf(1, dan), seats),
     countActiveLiars(budgetOf(1, dan), away),
   ]).toEqual([1, 0]);
-  expect(countActiveLiars(null, seats)).toBe(0);
 });
 
 describe('past what is tolerated', () => {

@@ -19,6 +19,7 @@ const row: RowView = {
   isRoutine: false,
   peers,
   heldFor: [],
+  droppedFor: [],
   count: 1,
   state: 'passed',
   acts: [],

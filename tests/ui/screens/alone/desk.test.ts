@@ -43,6 +43,7 @@ function view(of = cluster) {
     position,
     opened: deskPlayback.opened,
     isStepping,
+    seats: of.picture.seats,
   });
 }
 const desk = (of = cluster) => present(view(of).desk);
@@ -76,7 +77,9 @@ test('a held proposal stops the clocks; its edit gets receipts and a conviction,
   expect(desk().deliveries.map(({ receipt }) => receipt !== null)).toEqual([true, true, true]);
   expect(cluster.machines.map(({ liar }) => liar)).toEqual(['convicted', null, null, null]);
   expect(cluster.picture.lie?.liar).toBe(view().self);
-  expect(cluster.events.filter(({ text }) => /^Ana .*PRE-PREPARE/.test(text))).toHaveLength(2);
+  expect(
+    cluster.events.map(({ text }) => text).filter((text) => /^Ana .*PRE-PREPARE/.test(text)),
+  ).toEqual([]);
 
   vi.useRealTimers();
   const link = present(scriptLinkOf(cluster.timeline.storedScript));

@@ -11,14 +11,21 @@ import { headlineOf } from '#ui/cluster/headline/headline.ts';
 import { wordsOf } from '#ui/cluster/headline/line.ts';
 import { describeFace } from '#ui/cluster/model/faces.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+import DisputeNote from '#ui/cluster/stage/DisputeNote.svelte';
 import { stripLogsOf } from '#ui/cluster/stage/log/log-strip.ts';
 import type { Point } from '#ui/cluster/stage/ring/geometry.ts';
 import { lieLayoutOf } from '#ui/cluster/stage/ring/lie-layout.ts';
 import { RingState } from '#ui/cluster/stage/ring/ring-state.svelte.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+import LogTab from '#ui/panels/inspector/LogTab.svelte';
+import LogsDrawing from '#ui/panels/picture/LogsDrawing.svelte';
 import { simulatedControlsView } from '#ui/screens/alone/controls-view.ts';
 import { SimulatedCluster } from '#ui/screens/alone/simulated-cluster.svelte.ts';
+import { simulatedMomentOf } from '#ui/screens/alone/simulated-moment.ts';
+import { renderToText } from '../../../room-simulation/stories/helpers/components.ts';
 import { nonEmpty } from '../../../setup/present.ts';
+import Explained from '../../base/kit/ExplainedStub.svelte';
+import InScreen from '../InScreen.svelte';
 
 /** The words that a caption names and no picture can show, with the reason. */
 const invisible: Readonly<Record<string, readonly [word: string, reason: string]>> = {
@@ -130,6 +137,37 @@ function contradictionsAt(cluster: SimulatedCluster, stop: CaptionedStop, excuse
   return [...problems, ...falseArrowsOf(cluster, cards)];
 }
 
+/** What *Details* and the saved pictures lack of the caption's words and slot. The saved stage is the ring and the strip. */
+async function gapsInPanels(cluster: SimulatedCluster, stop: CaptionedStop, excused?: string) {
+  const moment = simulatedMomentOf(cluster, null);
+  const { seats, header, slot: wantedSlot } = moment;
+  const { closeUp, copies } = protocolUiOf(header.protocol);
+  const textOf = (Part, props) =>
+    renderToText(InScreen, { Part, props, protocol: header.protocol, screen: cluster });
+  const detail = { seats, wantedSlot, switches: header.switches, time: cluster.timeTravel };
+  const own = closeUp ? textOf((await closeUp()).default, { ...detail, Explained }) : '';
+  // A server does not wait for the parts that load, so they are drawn beside their panels.
+  const table = copies ? textOf((await copies()).default, { seats, rowsMax: 8 }) : '';
+  const dispute = textOf(DisputeNote, { moment });
+  const logs = textOf(LogsDrawing, { seats, isInRows: false }) + table + dispute;
+  const texts = {
+    'the tab Log': textOf(LogTab, { moment }) + table + own,
+    'the saved logs or the protocol’s picture': logs + own,
+    'the protocol’s picture': own + dispute,
+  };
+  const isForked = seats.some(({ fork }) => fork);
+  const words = writtenWordsIn(stop.text, cluster).filter((word) => word !== excused);
+  const gaps = Object.entries(texts)
+    .slice(0, isForked && own ? 3 : 2)
+    .flatMap(([name, text]) =>
+      words.flatMap((word) => (text.includes(word) ? [] : `${name} lacks “${word}”`)),
+    );
+  const slotsIn = (text: string) => [...text.matchAll(/\bslot (\d+)/gi)].map(([, slot]) => slot);
+  const [named, [drawn]] = [stop.text, own].map(slotsIn);
+  const isOtherSlot = named.length > 0 && drawn && !named.includes(drawn);
+  return isOtherSlot ? [...gaps, `slot ${drawn} is drawn`] : gaps;
+}
+
 const harnesses = await Promise.all(protocolNames.map((name) => protocolNamed(name).harness()));
 const scenarios = harnesses
   .flatMap(({ scenarios }) => scenarios)
@@ -153,7 +191,9 @@ test.each(scenarios)('no picture of $route contradicts its words', async ({ scen
       await cluster.goToStop(stop);
       const place = `${route}: ${stop.title}`;
       expect([cluster.problem, cluster.timeTravel.position]).toEqual(['', stop.at]);
-      expect.soft(contradictionsAt(cluster, stop, invisible[place]?.[0]), place).toEqual([]);
+      const excused = invisible[place]?.[0];
+      expect.soft(contradictionsAt(cluster, stop, excused), place).toEqual([]);
+      expect.soft(await gapsInPanels(cluster, stop, excused), place).toEqual([]);
     }
   }
   cluster.close();

@@ -44,7 +44,7 @@ const viewContextOf = ({ genesis, observer, simulation }: SimulationTimeline, ma
 });
 
 function deskAt(timeline: SimulationTimeline, machine: number) {
-  const moment = { machine, position: timeline.now, opened: null, isStepping: true };
+  const moment = { machine, position: timeline.now, opened: null, isStepping: true, seats: [] };
   return simulatedDeskView(timeline, moment).desk ?? { rows: [], timers: [] };
 }
 

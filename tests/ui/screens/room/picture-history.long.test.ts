@@ -19,7 +19,7 @@ const unfiltered = <T>(data: T): T => data;
 function runOf(minutes: number, seats = 5): StageHistory {
   const history = new PictureHistory();
   for (let n = 0; n * pictureIntervalMs < minutes * 60_000; n++) {
-    history.keep(busyRoomPicture(n, seats), n * pictureIntervalMs, { all: n * 50 });
+    history.keep(busyRoomPicture(n, seats), n * pictureIntervalMs, { all: n * 50 }, []);
   }
   return history.filteredBy(unfiltered);
 }
@@ -89,10 +89,16 @@ describe('a leader that was cut off', () => {
   });
   const history = new PictureHistory();
   const room = busyRoomPicture(1);
-  history.keep({ ...room, seats: [seatFixture(0, { summary: leads })] }, 1_000, {});
-  history.keep({ ...room, seats: [seatFixture(0, { summary: leads, stale: true })] }, 5_000, {});
-  history.keep({ ...room, seats: [seatFixture(0, { summary: follows, silence })] }, 10_000, {});
-  const seatAt = (time: number) => stagePictureAt(history.filteredBy(unfiltered), time)?.seats[0];
+  history.keep({ ...room, seats: [seatFixture(0, { summary: leads })] }, 1_000, {}, []);
+  history.keep(
+    { ...room, seats: [seatFixture(0, { summary: leads, stale: true })] },
+    5_000,
+    {},
+    [],
+  );
+  history.keep({ ...room, seats: [seatFixture(0, { summary: follows, silence })] }, 10_000, {}, []);
+  const seatAt = (time: number) =>
+    stagePictureAt(history.filteredBy(unfiltered), time)?.laterLogs[0];
 
   test('shows the entry that the screen heard of later, and when it was removed', () => {
     expect(seatAt(4_000)).toMatchObject({ stale: false, heardLaterMs: 5_000 });
@@ -105,14 +111,16 @@ describe('a leader that was cut off', () => {
   test('does not count an entry as removed because the next epoch has another at its index', () => {
     const epochs = new PictureHistory();
     const header = { ...room.header, epoch: room.header.epoch + 1 };
-    epochs.keep({ ...room, seats: [seatFixture(0, { summary: silence.summary })] }, 1_000, {});
-    epochs.keep({ ...room, header, seats: [seatFixture(0, { summary: follows })] }, 5_000, {});
+    epochs.keep({ ...room, seats: [seatFixture(0, { summary: silence.summary })] }, 1_000, {}, []);
+    epochs.keep({ ...room, header, seats: [seatFixture(0, { summary: follows })] }, 5_000, {}, []);
     expect(
       stagePictureAt(epochs.filteredBy(unfiltered), 1_000)?.removed.get(testMemberId(0)),
     ).toEqual(new Map());
   });
 
   test('shows the rest as it was heard', () => {
+    const { seats } = stagePictureAt(history.filteredBy(unfiltered), 4_000);
+    expect(seats[0]).toMatchObject({ stale: true, summary: leads });
     expect(seatAt(900)).toMatchObject({ heardLaterMs: 0, summary: leads });
     expect(seatAt(9_500)).toMatchObject({ heardLaterMs: 0, summary: follows });
   });
@@ -133,7 +141,7 @@ test('an election is one milestone, and so are faults at the same moment', () =>
       [busyRoomPicture(1), 700],
       [busyRoomPicture(2), 900],
     ] as const)
-      history.keep({ ...room, header: { ...room.header, protocol }, events }, at, {});
+      history.keep({ ...room, header: { ...room.header, protocol } }, at, {}, events);
     return milestonesOf(history.filteredBy(unfiltered)).map(
       ({ tone, moment }) => `${tone} ${moment}`,
     );

@@ -1,11 +1,10 @@
 /**
- * Who has stopped the room's clocks by holding a message at a desk. A holder repeats its claim, and each tab decides by
- * the signed room config and by its own clock whether that claim counts.
+ * Carries the holds on a room's clocks between its tabs. A holder repeats its claim, and each tab decides by the signed
+ * room config and by its own clock whether that claim counts.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import { isSame } from '#protocols/shared/kit/same.ts';
-import { clocksStoppedMsMax } from '#runtime/controls/actions.ts';
+import { ClockHolds } from '#runtime/desk/clock-holds.ts';
 import type { RoomSession } from '../session.ts';
 import { reportIntervalMs } from '../status-reports.ts';
 import type { DeskMessageOf } from './messages.ts';
@@ -19,8 +18,7 @@ const claimEveryMs = 50;
 interface Claim {
   readonly cluster: string;
   readonly starts: number;
-  /** When the clocks stopped, and when the claim was last repeated. Both are by this tab's clock. */
-  readonly since: number;
+  /** When the claim was last repeated, by this tab's clock. */
   readonly heardAt: number;
 }
 
@@ -32,8 +30,7 @@ interface ClockStopOptions {
 }
 
 export class ClockStop {
-  /** The seats whose claims count now, in roster order. */
-  holders: readonly MemberId[] = [];
+  readonly #holds = new ClockHolds<MemberId>();
   readonly #session: RoomSession;
   readonly #options: ClockStopOptions;
   readonly #claims = new MemberMap<Claim>();
@@ -47,6 +44,11 @@ export class ClockStop {
     });
   }
 
+  /** The seats whose claims count now, in roster order. */
+  get holders(): readonly MemberId[] {
+    return this.#holds.holders;
+  }
+
   /** Whether a held message stops the clocks. Unless a facilitator has chosen, it does in a demo outside lessons. */
   get isAllowed(): boolean {
     const { roomConfig, door, presenter } = this.#session;
@@ -55,10 +57,7 @@ export class ClockStop {
     return roomConfig.clockStops ?? (isDemo && presenter === null);
   }
 
-  /**
-   * Call it when this tab's desk begins or ceases to hold messages. After a stop has been ended for it, a desk must
-   * release all before it can stop the clocks again.
-   */
+  /** Call it when this tab's desk begins or ceases to hold messages. */
   setHolding(isHolding: boolean): void {
     const { id, run, roomConfig, isSecret } = this.#session;
     const cluster = run?.setting.cluster ?? '';
@@ -66,18 +65,16 @@ export class ClockStop {
     this.onClaim(id, { cluster, starts: roomConfig?.clockStarts ?? 0, agoMs });
   }
 
-  /** A stop is as old as the oldest claim in it, so neither a repetition nor a second holder extends it. */
   onClaim(from: MemberId, message: Omit<DeskMessageOf<'clockStop'>, 'type'>): void {
     const { cluster, starts, agoMs } = message;
     const now = this.#session.clock.now();
     const before = this.#claims.get(from);
     const isRepeated = before?.cluster === cluster && before.starts === starts;
-    const others = this.holders.flatMap((id) => (id === from ? [] : (this.#claims.get(id) ?? [])));
-    const begun = (isRepeated ? [before] : others).map(({ since }) => since);
+    if (agoMs === null || !isRepeated) this.#holds.release(from);
     if (agoMs === null) this.#claims.delete(from);
     else {
-      const since = Math.min(now - agoMs, ...begun);
-      this.#claims.set(from, { cluster, starts, since, heardAt: now });
+      this.#holds.hold(from, now - agoMs);
+      this.#claims.set(from, { cluster, starts, heardAt: now });
     }
     this.update();
   }
@@ -96,13 +93,11 @@ export class ClockStop {
 
   /** Call it when the room config, the epoch or its seats have changed. */
   update(): void {
-    const seats = this.#claims.size > 0 ? this.#session.run?.membership.inRosterOrder : [];
-    const holders = seats?.filter((seat) => this.#counts(seat)) ?? [];
-    if (isSame(holders, this.holders)) return;
-    const { id } = this.#session;
-    const isOwnChange = holders.includes(id) !== this.holders.includes(id);
-    this.holders = holders;
-    if (isOwnChange) this.#announce();
+    const { id, run, clock } = this.#session;
+    const seats = this.#claims.size > 0 ? run?.membership.inRosterOrder : [];
+    const wasHolder = this.holders.includes(id);
+    if (!this.#holds.update(seats?.filter((seat) => this.#counts(seat)) ?? [], clock.now())) return;
+    if (wasHolder !== this.holders.includes(id)) this.#announce();
     this.#options.changed();
   }
 
@@ -118,15 +113,14 @@ export class ClockStop {
       isHere &&
       !moderation.isRemoved(member) &&
       claim.cluster === run?.setting.cluster &&
-      claim.starts === (roomConfig?.clockStarts ?? 0) &&
-      clock.now() - claim.since < clocksStoppedMsMax
+      claim.starts === (roomConfig?.clockStarts ?? 0)
     );
   }
 
   #ownMessage({ cluster }: { readonly cluster: string }): DeskMessageOf<'clockStop'> {
     const { id, clock } = this.#session;
     const claim = this.holders.includes(id) ? this.#claims.get(id) : undefined;
-    const agoMs = claim ? Math.floor(clock.now() - claim.since) : null;
+    const agoMs = claim ? Math.floor(clock.now() - (this.#holds.sinceOf(id) ?? 0)) : null;
     return { type: 'clockStop', cluster, starts: claim?.starts ?? 0, agoMs };
   }
 }

@@ -4,13 +4,11 @@
  */
 import { isDeskLie } from '#protocols/shared/checking/desk-act.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
-import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { RoomDeskCommand } from '#runtime/controls/actions.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
 import type { DeskDeed } from '#runtime/desk/desk.ts';
-import { receiptLimits, type MessageReceipt } from '#runtime/host/receipts.ts';
-import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
-import type { DeskView, DeskWatch } from '#runtime/tab/desk-view.ts';
+import type { MessageReceipt } from '#runtime/host/receipts.ts';
+import { actsInPlainFreeze, type DeskView, type DeskWatch } from '#runtime/tab/desk-view.ts';
 import type { EpochEvent } from '../epoch/epoch-run.ts';
 import { roomMessageRules } from '../guard/message-table.ts';
 import type { RoomSession } from '../session.ts';
@@ -36,7 +34,6 @@ export class RoomDesk {
   #deeds: readonly CountedDeed[] = [];
   /** The ids of the commands of this member's person that have no answer yet. */
   readonly #unanswered = new Set<number>();
-  readonly #receiptLimiters = new MemberMap<RateLimiter>();
   readonly #announce: Readonly<Record<keyof typeof everyMs, () => void>>;
 
   constructor(session: RoomSession, emit: (event: SessionEvent) => void) {
@@ -56,6 +53,11 @@ export class RoomDesk {
   /** Whether people may deliver waiting messages and let timers expire now. */
   get mayStep(): boolean {
     return this.#session.freeze.isByHand || this.#session.time === 'stopped';
+  }
+
+  /** Whether the room is frozen, and time is not handed over. */
+  get isPlainFreeze(): boolean {
+    return this.#session.freeze.frozen && !this.mayStep;
   }
 
   /** Whether this member's client has commands without an answer. */
@@ -78,7 +80,7 @@ export class RoomDesk {
     const isEnding = command.type === 'clear' || command.type === 'unprepare';
     if (isEnding && !this.#isUsed) return;
     this.#isUsed = true;
-    run?.actAtDesk(freeze.frozen && !this.mayStep ? this.#withoutInput(command) : command);
+    run?.actAtDesk(this.isPlainFreeze ? this.#allowedInPlainFreeze(command) : command);
     if (!freeze.isByHand || isEnding) return;
     freeze.prolong();
     this.#announce.stepped();
@@ -141,18 +143,17 @@ export class RoomDesk {
     this.#session.clockStop.setHolding(isHolding);
   }
 
-  /** `command` without its incoming messages, which must wait until the freeze ends. */
-  #withoutInput(command: RoomDeskCommand): RoomDeskCommand {
+  #allowedInPlainFreeze(command: RoomDeskCommand): RoomDeskCommand {
     if (!('ids' in command)) return command;
-    const outgoing = this.view?.rows.filter(({ direction }) => direction === 'out') ?? [];
-    return { ...command, ids: command.ids.filter((id) => outgoing.some((row) => row.id === id)) };
+    const rows = this.view?.rows.filter((row) => actsInPlainFreeze(row).includes(command.type));
+    return { ...command, ids: command.ids.filter((id) => rows?.some((row) => row.id === id)) };
   }
 
-  #onDeed({ act, direction, kind: name, peers }: DeskDeed): void {
+  #onDeed({ act, direction, kind: name, peers, isLie }: DeskDeed): void {
     const { forensics, roomConfig, controls } = this.#session;
-    if (act === 'edit') forensics.declareEdit();
+    if (isLie) forensics.declareEdit();
     // The edit may have been on its way to the worker when lies were forbidden.
-    if (act === 'edit' && !roomConfig?.lies) controls.stopLying();
+    if (isLie && !roomConfig?.lies) controls.stopLying();
     const same = this.#deeds.find(
       (one) => one.act === act && one.direction === direction && one.name === name,
     );
@@ -173,13 +174,9 @@ export class RoomDesk {
     this.onDeeds(id, message);
   }
 
-  /** The worker limits receipts as their messages arrive. After a freeze or a pause, many are due at once. */
   #sendReceipt(to: MemberId, whole: MessageReceipt): void {
-    const { run, mesh, router, clock } = this.#session;
+    const { run, mesh, router } = this.#session;
     if (!run?.seated || isLinkCut(mesh.faultOf(to), 'out')) return;
-    const { periodMs, perPeriodMax } = receiptLimits;
-    const limiter = this.#receiptLimiters.getOrCreate(to, () => new RateLimiter(2 * periodMs));
-    if (!limiter.trySpend(periodMs / perPeriodMax, clock.now())) return;
     const fits = new TextEncoder().encode(JSON.stringify(whole.notes)).byteLength <= noteBytesMax;
     const receipt = fits ? whole : { ...whole, notes: [] };
     router.send(to, { type: 'receipt', cluster: run.setting.cluster, receipt });

@@ -2,8 +2,8 @@
 import { deskLie, deskLieId, mapPeers } from '#protocols/shared/checking/desk-act.ts';
 import type { ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { clocksStoppedMsMax } from '#runtime/controls/actions.ts';
+import { ClockHolds } from '#runtime/desk/clock-holds.ts';
 import { Desk } from '#runtime/desk/desk.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
 import type { MessageReceipt } from '#runtime/host/receipts.ts';
@@ -13,19 +13,21 @@ import type { Simulation } from '../simulation.ts';
 type Transmit = (from: number, to: readonly ReplicaId[], envelope: Envelope<unknown>) => void;
 
 export class SimulatedDesks {
-  /** The machines whose desks have stopped the clocks. */
-  holders: readonly number[] = [];
   readonly #simulation: Simulation;
   readonly #transmit: Transmit;
   #isOpen = false;
   /** The machines whose desks stop no clock. */
   readonly #keepClocks = new Set<number>();
-  /** When each desk that holds messages has begun to. */
-  readonly #heldSince = new Map<number, Ticks>();
+  readonly #holds = new ClockHolds<number>();
 
   constructor(simulation: Simulation, transmit: Transmit) {
     this.#simulation = simulation;
     this.#transmit = transmit;
+  }
+
+  /** The machines whose desks have stopped the clocks. */
+  get holders(): readonly number[] {
+    return this.#holds.holders;
   }
 
   /**
@@ -62,33 +64,25 @@ export class SimulatedDesks {
     });
   }
 
-  /** Stops or starts the clocks. Call it whenever the number of held messages may have changed. */
-  review(): void {
+  /** Call it whenever the number of held messages may have changed. Returns whether {@link holders} has. */
+  review(): boolean {
     const { machines, queue, clients, network } = this.#simulation;
+    const holds = this.#holds;
     for (const [i, { desk }] of machines.entries()) {
-      if (!desk?.heldCount || this.#keepClocks.has(i)) this.#heldSince.delete(i);
-      else if (!this.#heldSince.has(i)) {
-        this.#heldSince.set(i, queue.now);
-        queue.after(clocksStoppedMsMax, () => this.#lapse());
+      if (!desk?.heldCount || this.#keepClocks.has(i)) holds.release(i);
+      else if (holds.sinceOf(i) === undefined) {
+        holds.hold(i, queue.now);
+        queue.after(clocksStoppedMsMax, () => this.review());
       }
     }
     const wereStopped = this.holders.length > 0;
-    const holders = [...this.#heldSince].flatMap(([i, since]) =>
-      queue.now < since + clocksStoppedMsMax ? i : [],
-    );
-    if (holders.join() !== this.holders.join()) this.holders = holders;
-    const areStopped = holders.length > 0;
-    if (areStopped === wereStopped) return;
+    const isChanged = holds.update([...machines.keys()], queue.now);
+    const areStopped = this.holders.length > 0;
+    if (areStopped === wereStopped) return isChanged;
     if (areStopped) clients.freeze();
     else if (network.frozenAt === null) clients.unfreeze();
     for (const machine of machines) machine.setTimersStopped(areStopped);
-  }
-
-  /** Returns whether a desk has lost its hold on the clocks. */
-  #lapse(): boolean {
-    const before = this.holders;
-    this.review();
-    return this.holders !== before;
+    return true;
   }
 
   #create(i: number, ports: DeskPorts): Desk {

@@ -105,6 +105,7 @@ interface ReplicaParts {
 export interface InspectedReplica {
   readonly id: MemberId;
   readonly cluster: string;
+  readonly state: unknown;
   readonly summary: ReplicaSummary;
   /** The value of `Service.lastExecutedIndex`. It can differ from `commitIndex`, which may count slots or blocks. */
   readonly executedAt: number;
@@ -151,7 +152,8 @@ export class ReplicaProcess {
     const { protocol, core, service } = this.#running;
     const summary = summarizeReplica(protocol, core.state, service);
     const { lastExecutedIndex: executedAt, store } = service;
-    return { id: self, cluster: epoch.cluster, summary, executedAt, read: store.read };
+    const { cluster } = epoch;
+    return { id: self, cluster, state: core.state, summary, executedAt, read: store.read };
   }
 
   onMessage(message: ToReplicaWorker): void {
@@ -462,8 +464,7 @@ export class ReplicaProcess {
           from,
           as: isHostileDecodeError(decoded.error) ? 'invalid' : 'lie',
         });
-      const envelope = running.receipts.admit(from, decoded.value);
-      return this.#admit(gate, from, { type: 'envelope', from, envelope });
+      return this.#admit(gate, from, { type: 'envelope', from, envelope: decoded.value });
     }
     const { cluster } = (this.#boot as Boot).epoch;
     const decoded = decodeRequests(running.requests, section.bytes, { from, cluster });

@@ -3,6 +3,7 @@ import { deskLieId, type DeskAct } from '#protocols/shared/checking/desk-act.ts'
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { Desk, type DeskContext } from '#runtime/desk/desk.ts';
+import { without } from '#runtime/desk/message-list.ts';
 import type { FreezeInputGate } from '#runtime/host/freeze-input-gate.ts';
 import type { RunningTimer } from '#runtime/host/timers.ts';
 import { describeDesk, type WaitingInput } from '../describe-desk.ts';
@@ -13,7 +14,6 @@ import { describeLie } from './make-liar.ts';
 
 /** The limit on waiting messages shown per sender, so that one sender's flood does not hide the messages of others. */
 const perSenderMax = 6;
-const waitingPrefix = 'waiting-';
 
 export interface WorkerDeskContext extends Omit<DeskContext, 'onDeed' | 'onLie'> {
   readonly protocol: EpochProtocol;
@@ -65,11 +65,10 @@ export class WorkerDesk {
       if ('harness' in protocol || !('changes' in act)) this.desk.perform(act);
       return;
     }
-    const isWaiting = (id: string): boolean => id.startsWith(waitingPrefix);
-    const waiting = act.ids.filter(isWaiting).map((id) => Number(id.slice(waitingPrefix.length)));
+    const waiting = (gate.held ?? []).flatMap(({ id }) => (act.ids.includes(`${id}`) ? id : []));
     if (act.type === 'deliver') gate.pass(waiting);
     else gate[act.type](waiting);
-    this.desk.perform({ ...act, ids: act.ids.filter((id) => !isWaiting(id)) });
+    this.desk.perform({ ...act, ids: without(act.ids, waiting.map(String)) });
   }
 
   /** Posts the view, if a screen shows it and it has changed. */
@@ -97,7 +96,7 @@ export class WorkerDesk {
       if (before >= perSenderMax) return [];
       const acts: WaitingInput['acts'] =
         'envelope' in arrival ? ['deliver', 'drop', 'repeat'] : ['deliver'];
-      return { id: waitingPrefix + id, state: 'waiting', acts, from, arrival };
+      return { id: `${id}`, state: 'waiting', acts, from, arrival };
     });
   }
 }

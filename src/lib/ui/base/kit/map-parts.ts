@@ -1,3 +1,7 @@
+/** Whether `value` is a list or an object literal, and no instance of a class. */
+export const isPlainData = (value: object): boolean =>
+  Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
+
 /** Replaces each item of a list, or each field of a plain object. Returns `whole` itself if no part changes. */
 export function mapParts(whole: object, replace: (part: unknown) => unknown): object {
   if (Array.isArray(whole)) {

@@ -5,6 +5,7 @@
   import { layoutDiagramColumns, diagramRowHeight, rowCentreY } from './layout.ts';
   import type { RecordedStepFinder } from './recorded-steps.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { getTextFilter } from '#ui/cluster/model/untrusted/text-filter-context.ts';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import ReplicaColumns from './ReplicaColumns.svelte';
@@ -31,9 +32,12 @@
   let height = $state(600);
   let scrolled = $state(0);
   let follows = $state(true);
-  let chosen = $state.raw<SpaceTimePoint | null>(null);
+  let pressed = $state.raw<SpaceTimePoint | null>(null);
+  /** The diagram of another moment or epoch may lack the step. */
+  const chosen = $derived(pressed && steps.chart.points.includes(pressed) ? pressed : null);
 
   const ids = $derived(seats.map(({ id }) => id));
+  const timeTravel = getTimeTravel();
   const people = getPeopleDirectory();
   const nameOf = (id: ReplicaId) => seats.find((seat) => seat.id === id)?.name ?? people.nameOf(id);
   const filterText = getTextFilter();
@@ -68,8 +72,10 @@
   }
 
   function choose(point: SpaceTimePoint) {
-    chosen = point;
+    pressed = point;
     follows = false;
+    // An effect may lie after the shown moment.
+    if (point.shownAt > timeTravel().shownAt) timeTravel().show(point.shownAt);
   }
 
   // The chosen step stays in sight, also when its details take half of a phone's screen.

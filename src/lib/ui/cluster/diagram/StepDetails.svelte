@@ -5,7 +5,8 @@
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { formatLatency } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { getMomentShower } from '#ui/cluster/time/time-travel-context.ts';
+  import { timeBarMomentOf } from '#ui/cluster/model/events/event-log.ts';
+  import { getMomentShower, getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import FromRecording from './FromRecording.svelte';
   import StateDiff from './StateDiff.svelte';
   import { firstReceivingPointOf } from './keyboard-navigation.ts';
@@ -22,6 +23,7 @@
   }
   const { point, context, findStep, onChoose, onClose }: Props = $props();
   const showMoment = getMomentShower();
+  const timeTravel = getTimeTravel();
   const room = getRoomProtocol();
   const received = $derived(point.event?.cause.type === 'receive' ? point.event.cause : null);
   const effect = $derived(firstReceivingPointOf(point));
@@ -41,8 +43,9 @@
   const about = ({ name, term }: MessageSummary) =>
     context.filterText(term === null ? name : `${name}, ${room.screen.terms.era} ${term}`);
   const outcome = (sentMessage: SpaceTimePoint['sent'][number]) => {
-    if (!sentMessage.arrived) return 'no receipt is known here';
-    return `arrived after ${formatLatency(sentMessage.arrived.at - point.at)}`;
+    const { arrived } = sentMessage;
+    if (!arrived || arrived.shownAt > timeTravel().shownAt) return 'no receipt is known here';
+    return `arrived after ${formatLatency(arrived.at - point.at)}`;
   };
 </script>
 
@@ -116,7 +119,7 @@
     type="button"
     onclick={() => {
       onClose();
-      showMoment(point.at);
+      showMoment(timeBarMomentOf(point));
     }}
   >
     See the room at this moment

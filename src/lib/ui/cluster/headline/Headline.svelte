@@ -25,9 +25,9 @@
     readonly picture: HeadlinePicture;
     /** How far a write has played in slow motion. The caption of its phase covers the headline. */
     readonly slowWrite?: WriteProgress | null | undefined;
-    /** The current header of the live room, even if the picture shows the past. */
+    /** The header of the room at the picture's moment. */
     readonly room?: RoomHeader | null | undefined;
-    /** The current lies of this screen's replica, even if the picture shows the past. */
+    /** The lies of this screen's replica at that moment. */
     readonly liar?: LiarView | null | undefined;
     /** Whether the picture shows only what one simulated replica can know. */
     readonly isSubjective?: boolean | undefined;
@@ -39,6 +39,8 @@
     readonly onPbft?: (() => void) | undefined;
     /** Handles the button *Start an empty cluster*. Without this callback, the button is hidden. */
     readonly onNewCluster?: (() => void) | undefined;
+    /** Handles the button *Start the clocks*. Without this callback, the button is hidden. */
+    readonly onStartClocks?: (() => void) | undefined;
     /** Returns the buttons to offer when the headline blames the student code of the replicas in `blamed`. */
     readonly remediesFor?: (blamed: readonly ReplicaId[]) => readonly HeadlineRemedy[];
   }
@@ -52,6 +54,7 @@
     onProof,
     onPbft,
     onNewCluster,
+    onStartClocks,
     remediesFor,
   }: Props = $props();
   const timeTravel = getTimeTravel();
@@ -60,8 +63,8 @@
   const newest = $derived(
     headlineOf(isSubjective ? { ...picture, lie: null, isForked: false } : picture, {
       history: isSubjective ? null : timeTravel().history,
-      room: isLookingBack ? null : room,
-      liar: isLookingBack ? null : liar,
+      room,
+      liar,
       isPublic: isWall,
     }),
   );
@@ -91,6 +94,8 @@
   });
   const remedies = $derived.by((): readonly HeadlineRemedy[] => {
     if (isLookingBack) return [];
+    if (onStartClocks && picture.seats.some(({ stopsClocks }) => stopsClocks))
+      return [{ label: 'Start the clocks', onPress: onStartClocks }];
     if (shown.needsNewCluster && onNewCluster) {
       return [{ label: 'Start an empty cluster', onPress: onNewCluster }];
     }
@@ -140,7 +145,7 @@
     min-width: 0;
     height: 4.75rem;
     overflow: hidden;
-    font-size: max(0.6875rem, var(--fit, 1) * var(--reason));
+    font-size: max(var(--reason-min, var(--t-xs)), var(--fit, 1) * var(--reason));
     line-height: 1.3;
     overflow-wrap: anywhere;
   }
@@ -178,7 +183,7 @@
 
   .title {
     margin-bottom: 2px;
-    font-size: max(0.75rem, var(--fit, 1) * var(--title));
+    font-size: max(var(--t-s), var(--fit, 1) * var(--title));
     font-weight: var(--bold);
     line-height: 1.15;
     letter-spacing: -0.01em;

@@ -1,5 +1,9 @@
 /** Finds the entry on which the logs differ. Replicas report only their newest entries, so it may be in a past picture. */
 import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
+import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
+import { capitalized, formatShortList } from '#ui/base/kit/text/names.ts';
+import { briefTextOf, wordsForBatch } from '#ui/cluster/lies/lie-versions.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { type LogRow, logRowAt } from '#ui/cluster/stage/log/log-rows.ts';
 import { disagreementsIn } from '#runtime/room/accountability/harm.ts';
@@ -43,6 +47,21 @@ export function disputedEntryOf(past: Past): DisputedEntry | null {
   });
   const row = logRowAt(seats, index);
   return row.versions.length > 1 ? { row, seats } : null;
+}
+
+/** `Committed in slot 1: “colour = teal” by S3; “colour = plum” by S4.` */
+export function describeDispute({ row, seats }: DisputedEntry, terms: Terms): string {
+  const versions = row.versions.flatMap(({ batch }, version) => {
+    const committers = seats.filter((_, i) => {
+      const cell = row.cells[i];
+      return cell?.kind === 'entry' && cell.committed && cell.version === version;
+    });
+    const words = wordsForBatch(batch);
+    const what = words.isVerbatim ? `“${sanitizeInline(briefTextOf(words))}”` : words.text;
+    const names = formatShortList(committers.map(({ name }) => name));
+    return committers.length > 0 ? `${what} by ${names}` : [];
+  });
+  return `${capitalized(terms.committedWord)} in ${terms.entry} ${row.index}: ${versions.join('; ')}.`;
 }
 
 /**

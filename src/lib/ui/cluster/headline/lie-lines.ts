@@ -3,6 +3,7 @@ import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import { shortPositionOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { isBuiltIn } from '#protocols/registry.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
+import { laterCommitSentence } from '#ui/cluster/lies/disputed-slot.ts';
 import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
 import { briefTextOf, wordsForBatch } from '#ui/cluster/lies/lie-versions.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
@@ -187,7 +188,7 @@ function equivocationIn({ statements }: ConvictionView): string | null {
 }
 
 export function convictionLine(situation: Situation): HeadlineLine | null {
-  const { claims, picture, liar } = situation;
+  const { claims, picture, liar, protocol } = situation;
   if (claims.convicted.length === 0) return null;
   const proof =
     claims.convicted.length === 1
@@ -196,6 +197,9 @@ export function convictionLine(situation: Situation): HeadlineLine | null {
   const equivocation = proof ? equivocationIn(proof) : null;
   const excess = excessSentence(situation);
   const outOfTurn = proof?.mine && liar?.isTold && liar.outOfTurn;
+  // While the ring draws the disputed slot, the faces do not show a later write.
+  const later =
+    proof && !picture.lie?.outcomes && laterCommitSentence(proof, picture.seats, protocol.terms);
   const charge = equivocation ?? proof?.title ?? 'signatures prove the lie';
   return {
     topic: 'conviction',
@@ -205,7 +209,7 @@ export function convictionLine(situation: Situation): HeadlineLine | null {
       excess,
       outOfTurn,
       proof?.hasHelped && `${proof.mine ? 'Your replica' : 'The liar'} helped to prove it.`,
-      !excess && !outOfTurn && aftermathSentence(situation),
+      !excess && !outOfTurn && (later || aftermathSentence(situation)),
     ),
     tone: 'fail',
     why: whys.conviction,

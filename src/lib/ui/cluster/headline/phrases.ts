@@ -162,7 +162,7 @@ export function progressSentence(situation: Situation): string {
   return leads(situation, leader) + (canCommit ? `, and the cluster ${goesOn}` : '.');
 }
 
-/** Whether a sentence may ask for a write. In the past there is none, and in a prepared run it would leave the script. */
+/** Whether a sentence may ask for a write. In a prepared run, that would leave the script. */
 export function mayAskForWrite({ room, history }: Situation): boolean {
   if (room) return room.writing !== 'on';
   return !history || history.now >= (history.run.end ?? Infinity);
@@ -190,8 +190,10 @@ function changeSentence(situation: Situation): string {
   const needed = `${picture.header.quorum} of ${voters.length}`;
   const candidates = up.filter(({ summary }) => summary?.role === 'candidate');
   if (candidates.length > 0) {
-    const what = votedForLabel === null ? `for a new ${roles.leader}` : 'for votes';
-    return `${clause(situation, candidates, [`asks ${what}`, `ask ${what}`])}. ${needed} must agree.`;
+    const standing = candidates.filter(({ summary }) => !summary?.isPreCandidate);
+    const [asking, votes] = standing.length > 0 ? [standing, 'votes'] : [candidates, 'pre-votes'];
+    const what = votedForLabel === null ? `for a new ${roles.leader}` : `for ${votes}`;
+    return `${clause(situation, asking, [`asks ${what}`, `ask ${what}`])}. ${needed} must agree.`;
   }
   if (!protocol.backupsWatchRequests) {
     return `After a timeout, a replica starts the change. ${needed} must agree.`;

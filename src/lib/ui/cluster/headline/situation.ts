@@ -23,9 +23,9 @@ export type HeadlinePicture = Pick<
 export interface HeadlineContext {
   /** This screen's past pictures, and the time of the shown one in ms. Without a history, no change counts as recent. */
   readonly history?: { readonly run: StageHistory; readonly now: number } | null;
-  /** The room's header. Set only if the picture shows the present state of a live room. */
+  /** The header of a live room at the picture's moment. */
   readonly room?: RoomHeader | null;
-  /** The lies of this screen's replica. Set only if the picture shows the present. */
+  /** The lies of this screen's replica at that moment. */
   readonly liar?: LiarView | null;
   /** Whether many people read this screen, as on a wall. It then never says "you", and hides its replica's lie. */
   readonly isPublic?: boolean;

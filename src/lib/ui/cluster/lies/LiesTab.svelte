@@ -2,38 +2,30 @@
   import { protocolNamed } from '#protocols/registry.ts';
   import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { ForkView } from '#ui/cluster/model/events/evidence-views.ts';
-  import { isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
+  import { isLeading } from '#runtime/cluster/seat-view.ts';
   import FaultBudget from '#ui/cluster/stage/FaultBudget.svelte';
   import ForkNote from '#ui/cluster/stage/ForkNote.svelte';
-  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
   import ConvictionList from './ConvictionList.svelte';
-  import type { FaultBudgetView, LiarView } from './forensics.ts';
+  import { laterCommitSentence } from './disputed-slot.ts';
+  import type { DockedLies } from './forensics.ts';
   import ForkEvidence from './ForkEvidence.svelte';
   import MyLies from './MyLies.svelte';
   import WaitingSlot from './WaitingSlot.svelte';
 
   /** The inspector's tab *Lies*: the proofs, a fork, the fault budget, and the lies of this tab's replica. */
   interface Props {
-    /** The moment that the ring shows. */
-    readonly picture: Pick<
-      StagePicture,
-      'header' | 'seats' | 'convictions' | 'isForked' | 'lacksProofs'
-    >;
-    /** The fork that signed votes prove. It is shown only if `picture.isForked` is set. */
-    readonly fork: ForkView | null;
-    /** The tolerated and the declared faults. Absent in a saved run. */
-    readonly budget?: FaultBudgetView | null | undefined;
-    /** The replica that has the dock, if that is not the person's own. */
-    readonly docked?: SeatView | undefined;
-    /** The lies of the replica that has the dock. Absent for a watcher, and in a saved run. */
-    readonly liar?: LiarView | null | undefined;
+    readonly moment: ShownMoment;
+    /** Set if the dock is at another replica than the person's own. */
+    readonly dockedLies?: DockedLies | null | undefined;
     /** Sets the lies of that replica. Absent while the user views the room's past. */
     readonly onBehave?: ((behaviours: readonly Behaviour[]) => void) | undefined;
   }
-  const { picture, fork, budget, docked, liar, onBehave }: Props = $props();
-  const { header, seats, convictions, isForked } = $derived(picture);
-  const { title, accountability } = $derived(protocolNamed(header.protocol));
+  const { moment, dockedLies, onBehave }: Props = $props();
+  const { header, seats, convictions, forensics } = $derived(moment);
+  const docked = $derived(dockedLies?.seat);
+  const liar = $derived((dockedLies ?? forensics)?.liar);
+  const { title, terms, accountability } = $derived(protocolNamed(header.protocol));
   const hasLied = $derived(
     Boolean(liar && (liar.lying.length + liar.lies.length > 0 || liar.own?.failure)),
   );
@@ -47,10 +39,10 @@
 </script>
 
 <div class="lies stack loose small">
-  {#if isForked && fork}
+  {#if forensics?.fork}
     <section class="stack" aria-label="Fork">
-      <h2><Text value="A fork in {fork.what}" /></h2>
-      <ForkEvidence {fork} />
+      <h2><Text value="A fork in {forensics.fork.what}" /></h2>
+      <ForkEvidence fork={forensics.fork} />
     </section>
   {:else}
     <ForkNote {seats} />
@@ -60,10 +52,14 @@
       <h2 class="unseen">The proof</h2>
       <ConvictionList {convictions} {seats}>
         {#snippet effect(conviction)}
+          {const later = $derived(laterCommitSentence(conviction, seats, terms))}
+          {#if later}
+            <p><Text value={later} /></p>
+          {/if}
           <WaitingSlot {conviction} {seats} protocol={header.protocol} />
         {/snippet}
       </ConvictionList>
-    {:else if picture.lacksProofs && accountability}
+    {:else if moment.lacksProofs && accountability}
       <h2>Proofs were left out of this file</h2>
     {:else}
       <h2>Nobody is convicted</h2>
@@ -79,10 +75,10 @@
       </p>
     {/if}
   </section>
-  {#if budget}
+  {#if forensics}
     <section class="ruled-off stack tight" aria-label="Fault budget">
       <h2>Fault budget</h2>
-      <p><FaultBudget {budget} {seats} {title} /></p>
+      <p><FaultBudget budget={forensics.budget} {seats} {title} /></p>
     </section>
   {/if}
   {#if liar && hasLied}

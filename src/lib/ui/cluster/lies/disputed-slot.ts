@@ -7,10 +7,15 @@ import type {
   EntrySummary,
   ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
+import type { Terms } from '#protocols/shared/contract/display/terms.ts';
+import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { LogPosition } from '#protocols/shared/kit/evidence/evidence.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import type { SeatView } from '#runtime/cluster/seat-view.ts';
+import { committedIndexOf, type SeatView } from '#runtime/cluster/seat-view.ts';
+import { isCorroborated } from '#runtime/room/corroboration.ts';
+import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
+import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
 
 export type SlotOutcome =
   /** The replica has executed `entry`, whose batch is empty for a null request. */
@@ -39,7 +44,8 @@ export function withNewOutcomes(slot: DisputedSlot, seats: readonly ReportingSea
 
 function outcomeAt({ field, value }: LogPosition, summary: ReplicaSummary | null): SlotOutcome {
   if (!summary) return { type: 'unknown' };
-  const { log, commitIndex } = summary;
+  const { log } = summary;
+  const commitIndex = committedIndexOf(summary);
   const executed = log.filter(({ index }) => index <= commitIndex);
   const entry = executed.find((one) => one[field] === value);
   if (entry) return { type: 'executed', entry };
@@ -47,6 +53,42 @@ function outcomeAt({ field, value }: LogPosition, summary: ReplicaSummary | null
   const later = executed.findIndex(({ term }) => term > value);
   if (later < 0) return { type: 'waiting' };
   return { type: later > 0 || executed[0]?.index === 1 ? 'skipped' : 'unknown' };
+}
+
+/** The newest committed command, if it is a word of this lie that has lost its slot and was committed later. */
+function laterCommitOf(
+  { statements, versions }: ConvictionView,
+  seats: readonly SeatView[],
+): { readonly word: string; readonly index: number } | null {
+  const position = statements[0]?.subject?.position;
+  if (!position) return null;
+  const commits = seats.flatMap((seat) => {
+    const { log = [], commitIndex = 0 } = seat.summary ?? {};
+    const entry = log.findLast(({ index, kind }) => index <= commitIndex && kind === 'command');
+    const word = entry && colouredValueIn(entry.batch);
+    const outcome = outcomeAt(position, seat.summary);
+    const hasLost =
+      outcome.type === 'skipped' ||
+      (outcome.type === 'executed' && colouredValueIn(outcome.entry.batch) !== word);
+    const isOfLie = word && hasLost && versions.some(({ value }) => value === word);
+    return isOfLie && entry[position.field] > position.value
+      ? { ...seat, word, index: entry.index }
+      : [];
+  });
+  const alike = (one: (typeof commits)[number]) =>
+    commits.filter(({ word, index }) => word === one.word && index === one.index);
+  return commits.find((one) => isCorroborated(alike(one))) ?? null;
+}
+
+/** Explains why the copies hold a word that has lost its slot; empty if they do not. */
+export function laterCommitSentence(
+  conviction: ConvictionView,
+  seats: readonly SeatView[],
+  { entry }: Terms,
+): string {
+  const later = laterCommitOf(conviction, seats);
+  if (!later) return '';
+  return `“${sanitizeInline(later.word)}” is a valid write too, so it was committed later, in ${entry} ${later.index}.`;
 }
 
 /** Whether two replicas have executed different commands in `slot`. */

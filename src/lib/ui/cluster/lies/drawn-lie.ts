@@ -308,12 +308,14 @@ function lieAt(
   const outcomes = slot?.outcomes ?? null;
   const common = { id, liar, outcomes, isPrivate: lie.source === 'report' && !logged };
   switch (lie.source) {
-    case 'report':
-      return {
-        ...common,
-        ...reportedDrawing(lie.report, liar),
-        ...(logged && { about: logged.about }),
-      };
+    case 'report': {
+      const drawing = { ...common, ...reportedDrawing(lie.report, liar) };
+      if (!logged) return drawing;
+      // Each edit has its own report, so only the logs have the versions of several.
+      const logs = isEdit(lie) ? loggedVersionsOf(outcomes ?? {}, liar) : [];
+      const versions = groupVersions([...drawing.versions, ...logs]);
+      return { ...drawing, about: logged.about, versions };
+    }
     case 'logs':
       return {
         ...common,

@@ -2,7 +2,6 @@
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { FaultBudgetView } from './forensics.ts';
 import { type SeatView, isVotingNow, isAwaitingFirstReport } from '#runtime/cluster/seat-view.ts';
-import { isUntrusted } from '#runtime/cluster/verdicts.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 
 export interface FaultBudgetUsage {
@@ -73,15 +72,9 @@ function exceededText(
   return `. More than ${title} tolerates: it ${stands} still until somebody is back, and loses nothing`;
 }
 
-/**
- * How many replicas are reachable and declare that they lie. They count against f although they seem healthy.
- * @param budget `null` in a picture of the past, where only the seats tell
- */
-export function countActiveLiars(
-  budget: FaultBudgetView | null,
+/** How many replicas are reachable and declare that they lie. They count against f although they seem healthy. */
+export const countActiveLiars = (
+  { declared }: FaultBudgetView,
   seats: readonly SeatView[],
-): number {
-  const isFaulty = (seat: SeatView): boolean =>
-    budget ? budget.declared.some(({ id }) => id === seat.id) : isUntrusted(seat);
-  return seats.filter(isVotingNow).filter(isFaulty).length;
-}
+): number =>
+  seats.filter((seat) => isVotingNow(seat) && declared.some(({ id }) => id === seat.id)).length;

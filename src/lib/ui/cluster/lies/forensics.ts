@@ -126,6 +126,11 @@ export interface ForensicsView {
   readonly exports: boolean;
 }
 
+/** The replica that has the dock in place of the person's own, with its lies. */
+export interface DockedLies extends Pick<ForensicsView, 'liar'> {
+  readonly seat: SeatView;
+}
+
 /** The declared faults and the evidence of one epoch. */
 export interface ForensicsInput extends Viewer {
   readonly cluster: ClusterState;
@@ -144,19 +149,27 @@ export interface ForensicsInput extends Viewer {
   readonly mayLie: boolean;
 }
 
-export function forensicsOf(input: ForensicsInput): ForensicsView {
+type EvidenceInput = Pick<ForensicsInput, 'cluster' | 'reports' | keyof Viewer>;
+
+export const forensicsOf = (input: ForensicsInput): ForensicsView => ({
+  ...watcherForensicsOf(input),
+  liar: liarOf(input),
+});
+
+/** The view of somebody who has no replica. */
+export function watcherForensicsOf(input: EvidenceInput): ForensicsView {
   const { cluster, reports, self, name } = input;
   const { genesis, fork } = cluster;
   return {
     budget: budgetOf(input),
     convictions: convictionViewsOf(cluster, { self, name }, reports),
     fork: fork && forkViewOf(fork, { genesis, self, name }, reports),
-    liar: liarOf(input),
+    liar: null,
     exports: protocolNamed(genesis.protocol).accountability !== null,
   };
 }
 
-function budgetOf({ cluster, name }: ForensicsInput): FaultBudgetView {
+function budgetOf({ cluster, name }: EvidenceInput): FaultBudgetView {
   const { genesis } = cluster;
   const { voters } = cluster.membership;
   const f = liarsTolerated(genesis, voters.length);

@@ -63,7 +63,7 @@ export class RoomLies {
   own(dock: DockedLiar): OwnLies | 'secret' {
     const { id, isSecret, forensics } = this.#session;
     if (isSecret) return 'secret';
-    const told = this.told.map((lie) => reportedLie(id, this.#tagged(lie)));
+    const told = this.told.map((lie) => this.#known(lie, id));
     return {
       replicas: [id, dock.docked ?? id],
       lying: forensics.lying,
@@ -81,7 +81,7 @@ export class RoomLies {
     const { lie } = this.#presenter.lieSchedule.current ?? {};
     const isDeclared = forensics.declarationOf(docked).behaviours.length > 0;
     if (!links.cutOf(docked) && !isDeclared) return [];
-    const reported = card.toldLies.map((one) => reportedLie(docked, this.#tagged(one, docked)));
+    const reported = card.toldLies.map((one) => this.#known(one, docked));
     const isDrawn = lie?.source === 'report' && lie.liar === docked;
     if (isDrawn && card.forensics.liar?.lying.length === 0) this.#presenter.goOn();
     return reported;
@@ -115,6 +115,11 @@ export class RoomLies {
       isLoadingLies: run?.machine?.isLoadingLies ?? false,
       mayLie: roomConfig?.lies ?? true,
     });
+  }
+
+  /** The lie's id stays without a tag, because it decides how the lie is drawn. No picture shows it. */
+  #known(lie: NumberedLie, liar: MemberId): KnownLie {
+    return reportedLie(liar, { ...this.#tagged(lie, liar), what: lie.what });
   }
 
   #tagged(lie: NumberedLie, liar = this.#session.id): NumberedLie {

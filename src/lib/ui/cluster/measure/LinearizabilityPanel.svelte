@@ -3,6 +3,7 @@
   import type { IconName } from '#ui/base/kit/graphics/icons.ts';
   import type { LinearizabilityView } from './room-measurements.ts';
   import { formatLatency } from '#ui/base/kit/text/durations.ts';
+  import { getMomentShower, getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** Checks on request whether one order explains all answers to the room's clients (linearizability). */
@@ -11,9 +12,10 @@
     /** Whether the protocol has local reads, which may be stale. The check skips them unless the user opts in. */
     readonly hasLocalReads: boolean;
     readonly onCheck: (local: boolean) => void;
-    readonly onShow: (moment: number) => void;
   }
-  const { linearizability, hasLocalReads, onCheck, onShow }: Props = $props();
+  const { linearizability, hasLocalReads, onCheck }: Props = $props();
+  const timeTravel = getTimeTravel();
+  const showMoment = getMomentShower();
   const id = $props.id();
 
   let local = $state(false);
@@ -66,6 +68,9 @@
     {/if}
   </div>
   {#if linearizability.state === 'done'}
+    {#if timeTravel().shownAt < (timeTravel().run.end ?? Infinity)}
+      <p class="small">The check is about the whole epoch, also after the shown moment.</p>
+    {/if}
     {#if linearizability.witness.length > 0}
       <ol class="number" aria-label="Operations that no order explains">
         {#each
@@ -86,7 +91,7 @@
               class="quiet small when"
               type="button"
               title="See that moment"
-              onclick={() => onShow(moment)}
+              onclick={() => showMoment(moment)}
             >
               <Text
                 value="at {formatLatency(from)},

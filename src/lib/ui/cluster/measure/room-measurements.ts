@@ -24,6 +24,12 @@ import type {
 import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { MessageMeter, type LeaderChangeCost, type MessageCountsView } from './message-meter.ts';
+import {
+  claimSourceIn,
+  messagesSentIn,
+  seatIn,
+  type ClusterState,
+} from '#runtime/cluster/cluster-model.ts';
 import { lastLeaderChange, type LeaderChangeReport } from '#runtime/cluster/leader-changes.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { MessageTotals } from '#runtime/host/message-tally.ts';
@@ -104,6 +110,15 @@ export class RoomMeasurements {
     this.#meter = messageCounts ? new MessageMeter(messageCounts, timing.flightTicks) : null;
     this.#checkNumber++;
     this.linearizability = { state: 'idle' };
+  }
+
+  /** Like {@link counts}, for the members of `cluster`. */
+  countsIn(cluster: ClusterState, now: number): MessageCountsView | null {
+    const seats = cluster.membership.inRosterOrder.map((id) => ({
+      ...seatIn(cluster, id),
+      ...claimSourceIn(cluster, id),
+    }));
+    return this.counts(seats, messagesSentIn(cluster), now);
   }
 
   /** Takes a sample, and returns the message counts; `null` if the protocol defines none. */

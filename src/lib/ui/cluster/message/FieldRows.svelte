@@ -106,14 +106,17 @@
   .group,
   button {
     display: grid;
-    grid-template-columns: var(--field-name-width, 7.5em) minmax(0, 1fr);
+    grid-template-columns: minmax(var(--field-name-width, 7.5em), max-content) minmax(0, 1fr);
     gap: 0 var(--s2);
     align-items: center;
     min-height: 26px;
   }
 
   .editable {
-    grid-template-columns: var(--field-name-width, 7.5em) repeat(2, minmax(0, 1fr));
+    grid-template-columns: minmax(var(--field-name-width, 7.5em), max-content) repeat(
+        2,
+        minmax(0, 1fr)
+      );
   }
 
   .group {
@@ -144,6 +147,7 @@
 
   .name {
     color: var(--ink-soft);
+    white-space: nowrap;
   }
 
   .arrow {

@@ -99,6 +99,7 @@ export class ClusterPresenter {
     this.requestStatus = new LeaderRequestStatus(isOurs, name);
     this.#chart = new SpaceTimeChart(
       ({ effects }) => effects.some((one) => one.type === 'note' && !events.isRoutine(one.note)),
+      eventLog.now,
       pointsMax,
     );
   }

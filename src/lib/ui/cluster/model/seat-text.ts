@@ -7,9 +7,14 @@ import {
 import type { DiskFault } from '#protocols/shared/contract/disk-fault.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
+import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatDuration, formatElapsed } from '#ui/base/kit/text/durations.ts';
 import { slownessLabels } from './slowness-text.ts';
-import type { ReplicaCondition, SeatView } from '#runtime/cluster/seat-view.ts';
+import {
+  committedIndexOf,
+  type ReplicaCondition,
+  type SeatView,
+} from '#runtime/cluster/seat-view.ts';
 
 export const replicaConditionLabels: Readonly<Record<ReplicaCondition, string>> = {
   running: 'running',
@@ -25,8 +30,23 @@ export const replicaConditionLabels: Readonly<Record<ReplicaCondition, string>> 
 
 export const liarLabels = { declared: 'lying', convicted: 'convicted' } as const;
 
+export function roleLabelOf(
+  summary: Pick<ReplicaSummary, 'role' | 'isPreCandidate' | 'isRecovering'>,
+  { roles }: Terms,
+): string {
+  if (summary.isRecovering) return 'recovering';
+  return summary.isPreCandidate ? 'pre-candidate' : roles[summary.role];
+}
+
+/** What a candidate has collected: `2 votes, 3 needed`. */
+export function voteCountOf(summary: ReplicaSummary, quorum: number, terms: Terms): string {
+  const { votes, isPreCandidate } = summary;
+  if (!isPreCandidate) return terms.voteCountText(votes.length, quorum);
+  return `${pluralize(votes.length, 'pre-vote')}, ${quorum} needed`;
+}
+
 /** The status label of a replica: its problem if it has one, or else its role. */
-export function seatStatusText(seat: SeatView, { roles }: Terms): string {
+export function seatStatusText(seat: SeatView, terms: Terms): string {
   const isUp = seat.condition === 'running' || seat.condition === 'unknown';
   if (seat.isUnrecorded && isUp && !seat.stale) return 'not recorded';
   // A replica starts quickly, so a stale report of `starting` is out of date.
@@ -40,12 +60,10 @@ export function seatStatusText(seat: SeatView, { roles }: Terms): string {
   if (seat.stale) {
     return seat.heardAgoMs === null ? 'no news' : `no news for ${formatElapsed(seat.heardAgoMs)}`;
   }
-  const own = seat.summary && (seat.summary.isRecovering ? 'recovering' : roles[seat.summary.role]);
+  const own = seat.summary && roleLabelOf(seat.summary, terms);
   const role = seat.membership === 'voter' ? own : seat.membership;
   if (seat.condition === 'frozen' && seat.waiting === undefined)
     return `${role ?? 'replica'}, frozen`;
-  if (seat.heardLaterMs > 0 && !seat.summary?.instances)
-    return `${role}, its log came ${formatDuration(seat.heardLaterMs)} later`;
   const late = slow ? `, ${slownessLabels.late} ${formatDuration(slow.ms)}` : '';
   return `${role ?? replicaConditionLabels.unknown}${late}`;
 }
@@ -116,7 +134,7 @@ export function describeLogProgress(
     return commitIndex === 0
       ? `nothing ${committedWord}`
       : `${committedWord} up to ${entry} ${commitIndex}`;
-  return `${log} to ${lastIndex}, ${committedWord} to ${commitIndex}`;
+  return `${log} to ${lastIndex}, ${committedWord} to ${committedIndexOf(summary)}`;
 }
 
 /** Looks up the names of `seats` by their ids. */

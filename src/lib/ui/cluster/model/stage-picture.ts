@@ -27,10 +27,10 @@ export function stagePictureOf(
   reports: ProposalReports,
 ): StagePicture {
   const { genesis, membership, partition, isWriteWaiting } = cluster;
-  const { epoch, protocol, switches } = genesis;
+  const { epoch, protocol, switches, profile, bug } = genesis;
   const quorum = protocolNamed(protocol).quorum(membership.voters.length, switches);
   return {
-    header: { epoch, protocol, switches, quorum, partition, isWriteWaiting },
+    header: { epoch, protocol, switches, quorum, partition, isWriteWaiting, profile, bug },
     seats,
     flights: [],
     commands: [],

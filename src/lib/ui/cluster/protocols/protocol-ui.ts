@@ -108,6 +108,8 @@ export interface ProtocolDetailProps {
   readonly time: { readonly run: StageHistory; readonly clock: StageClock };
   /** The names of the epoch's switches that are on. */
   readonly switches: readonly string[];
+  /** The slot to show, until the person chooses another. */
+  readonly wantedSlot?: number | undefined;
   /** Whether the picture is drawn for a file. It then has no buttons, marks no choice, and does not scroll. */
   readonly isSaved?: boolean;
   /** A component that renders a sentence with clickable glossary terms. */

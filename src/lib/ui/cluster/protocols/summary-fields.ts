@@ -1,7 +1,8 @@
 /** What a replica's summary says, line by line, in the terms of its protocol. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import { isCountingVotes } from '#runtime/cluster/seat-view.ts';
+import { committedIndexOf, isCountingVotes } from '#runtime/cluster/seat-view.ts';
+import { roleLabelOf, voteCountOf } from '#ui/cluster/model/seat-text.ts';
 import type { ProtocolUi } from './protocol-ui.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 
@@ -20,10 +21,10 @@ export function summaryFieldsOf(
   { quorum, nameOf }: { readonly quorum: number; readonly nameOf: (id: ReplicaId) => string },
 ): readonly SummaryField[] {
   const name = (id: ReplicaId | null): string => (id === null ? 'nobody' : nameOf(id));
-  const { role, term, votes, lastIndex, commitIndex } = summary;
+  const { term, votes, lastIndex } = summary;
   if (summary.keys !== undefined) return [{ label: 'Keys', value: `${summary.keys}` }];
   const facts: (SummaryField | null)[] = [
-    { label: 'Role', value: terms.roles[role] },
+    { label: 'Role', value: roleLabelOf(summary, terms) },
     { label: capital(terms.era), value: `${term}`, era: term },
     summary.instances ? null : { label: terms.knownLeaderLabel, value: name(summary.leader) },
     terms.votedForLabel === null
@@ -33,10 +34,13 @@ export function summaryFieldsOf(
       ? null
       : {
           label: terms.votesReceivedLabel,
-          value: `${terms.voteCountText(votes.length, quorum)}: ${formatShortList(votes.map(nameOf), 31)}`,
+          value: `${voteCountOf(summary, quorum, terms)}: ${formatShortList(votes.map(nameOf), 31)}`,
         },
     summary.instances ? null : { label: terms.logs, value: `to ${terms.entry} ${lastIndex}` },
-    { label: capital(terms.committedWord), value: `to ${terms.entry} ${commitIndex}` },
+    {
+      label: capital(terms.committedWord),
+      value: `to ${terms.entry} ${committedIndexOf(summary)}`,
+    },
   ];
   const works = progress(summary);
   return [

@@ -1,6 +1,10 @@
 <script lang="ts">
   import Text from '#ui/base/translation/Text.svelte';
-  import { isEventLogFull, type EventLogLine } from '#ui/cluster/model/events/event-log.ts';
+  import {
+    isEventLogFull,
+    linesShownAt,
+    type EventLogLine,
+  } from '#ui/cluster/model/events/event-log.ts';
   import { collapseEvents } from '#ui/cluster/model/events/collapse-events.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
@@ -35,7 +39,7 @@
     { tone: 'warning', label: 'Warnings' },
   ]);
   const timeTravel = getTimeTravel();
-  const position = $derived(timeTravel().picture ? timeTravel().position : Infinity);
+  const position = $derived(timeTravel().shownAt);
   /** While the user views the past, this many events after the shown moment are listed. */
   const laterMax = 1;
   /** The list is shorter in the past, because each jump in time redraws all of its lines. */
@@ -45,7 +49,7 @@
   let away = $state(false);
   let box: HTMLElement | undefined = $state();
   const filtered = $derived(only === 'all' ? events : events.filter((line) => line.tone === only));
-  const happened = $derived(filtered.filter(({ moment }) => moment <= position));
+  const happened = $derived(linesShownAt(filtered, position));
   const before = $derived((only === 'all' ? collapseEvents(happened) : happened).slice(-linesMax));
   const after = $derived(filtered.filter(({ moment }) => moment > position).slice(0, laterMax));
 

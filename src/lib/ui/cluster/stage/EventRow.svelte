@@ -1,7 +1,7 @@
 <script lang="ts">
   import { type EventLogLine, eventToneLabel } from '#ui/cluster/model/events/event-log.ts';
-  import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { getMomentShower } from '#ui/cluster/time/time-travel-context.ts';
+  import { protocolTermsAt } from '#ui/cluster/time/stage-history.ts';
+  import { getMomentShower, getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { formatClockTime } from '#ui/base/kit/text/durations.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
@@ -14,9 +14,9 @@
     readonly position: number;
   }
   const { line, position }: Props = $props();
-  const room = getRoomProtocol();
+  const timeTravel = getTimeTravel();
   const showMoment = getMomentShower();
-  const word = $derived(eventToneLabel(line.tone, room.screen.terms));
+  const word = $derived(eventToneLabel(line.tone, protocolTermsAt(timeTravel().run, line.moment)));
 </script>
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (the arrow keys reach all moments) -->

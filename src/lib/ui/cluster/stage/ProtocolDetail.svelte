@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ProtocolUiParts as Own } from '#ui/cluster/protocols/protocol-ui.ts';
-  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
@@ -8,7 +8,7 @@
   /** Loads and shows the protocol-specific detail picture. Other protocols' pictures are not downloaded. */
   interface Props {
     readonly load: Own['closeUp'];
-    readonly of: Pick<StagePicture, 'header' | 'seats'>;
+    readonly of: Pick<ShownMoment, 'header' | 'seats' | 'slot'>;
     readonly isSaved?: boolean;
   }
   const { load, of, isSaved = false }: Props = $props();
@@ -21,6 +21,7 @@
     <ErrorBoundary>
       <Detail
         seats={of.seats}
+        wantedSlot={of.slot}
         switches={of.header.switches}
         time={timeTravel()}
         {isSaved}

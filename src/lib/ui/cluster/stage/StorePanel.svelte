@@ -2,23 +2,11 @@
   import type { Attachment } from 'svelte/attachments';
   import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
   import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
-  import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
 
   /** The replicated state as one replica holds it. New values flash in their colour. */
-  interface Props {
-    readonly store: StoreView;
-    /** The current store, for comparison. Set only while the user views the past. */
-    readonly now?: StoreView | undefined;
-  }
-  const { store, now }: Props = $props();
-
-  const timeTravel = getTimeTravel();
-  const valueNow = (key: string) => now?.entries.find((entry) => entry.key === key)?.value ?? '–';
-  const since = $derived(
-    (now?.entries ?? []).filter(({ key }) => store.entries.every((entry) => entry.key !== key)),
-  );
+  const { store }: { readonly store: StoreView } = $props();
 
   /** Each row needs a unique id. Keys can repeat: hidden keys all look the same, and a liar may report one twice. */
   const rows = $derived.by(() => {
@@ -40,30 +28,23 @@
   let flashedAt = 0;
   const flash: Attachment<HTMLElement> = (cell) => {
     const time = performance.now();
-    if (settled && now === undefined && time - flashedAt > flashEveryMs)
-      cell.classList.add('changed');
+    if (settled && time - flashedAt > flashEveryMs) cell.classList.add('changed');
     flashedAt = time;
   };
 </script>
 
 <ScrollRegion role="group" label="Stored data" {@attach settle}>
-  {#if store.total + since.length === 0}
-    <p class="soft small">
-      <Text value="Nothing is stored yet." />
-      {#if !timeTravel().picture}
-        <Text value="Write something:" /> <code translate="no">put colour = teal</code>
-      {/if}
-    </p>
+  {#if store.total === 0}
+    <p class="soft small">Nothing is stored yet.</p>
   {:else}
-    <table class={{ pairs: !now }}>
+    <table>
       <caption class="unseen">
         <Text value="Keys and values as {store.holder} holds them, the newest first" />
       </caption>
-      <thead class={{ unseen: !now }}>
+      <thead class="unseen">
         <tr>
           <th scope="col">Key</th>
-          <th scope="col"><Text value={now ? 'Then' : 'Value'} /></th>
-          {#if now}<th scope="col">Now</th>{/if}
+          <th scope="col">Value</th>
         </tr>
       </thead>
       <tbody translate="no">
@@ -75,14 +56,6 @@
                 {entry.value}
               </td>
             {/key}
-            {#if now}<td class="now">{valueNow(entry.key)}</td>{/if}
-          </tr>
-        {/each}
-        {#each since as { key, value }, i (i)}
-          <tr>
-            <th scope="row">{key}</th>
-            <td>–</td>
-            <td class="now">{value}</td>
           </tr>
         {/each}
       </tbody>
@@ -119,37 +92,27 @@
     border-radius: 3px;
   }
 
-  thead th {
-    padding-block: 0;
-    font-family: var(--sans);
-  }
-
-  .now {
-    color: var(--ink-faint);
-    font-weight: var(--regular);
-  }
-
   /* The store has little height below the logs, so its key-value pairs wrap like words in a paragraph. */
   @media (min-width: 1161px) {
-    .pairs tbody {
+    tbody {
       display: flex;
       flex-wrap: wrap;
       gap: 2px var(--s3);
     }
 
-    .pairs tbody tr {
+    tbody tr {
       display: flex;
       min-width: 0;
     }
 
-    .pairs tbody :is(th, td) {
+    tbody :is(th, td) {
       width: auto;
       padding: 0 3px;
       overflow-wrap: anywhere;
       border: 0;
     }
 
-    .pairs tbody th {
+    tbody th {
       flex: none;
       max-width: 12em;
     }

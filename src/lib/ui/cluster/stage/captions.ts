@@ -2,17 +2,22 @@
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
-import { highestPlausibleNumber } from '#runtime/room/corroboration.ts';
-import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
+import { highestCorroboratedNumber, highestPlausibleNumber } from '#runtime/room/corroboration.ts';
 import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
 import { describeFace, lastWriteOf } from '#ui/cluster/model/faces.ts';
-import { isCountingVotes, isForked, type SeatView } from '#runtime/cluster/seat-view.ts';
+import {
+  committedIndexOf,
+  isCountingVotes,
+  isForked,
+  type SeatView,
+} from '#runtime/cluster/seat-view.ts';
 import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 import {
   deviceFaultTexts,
   liarLabels,
   seatStatusText,
   describeLogProgress,
+  voteCountOf,
 } from '#ui/cluster/model/seat-text.ts';
 
 /** States the commit index: `committed to entry 5`. If too few seats confirm it, names the seat that reports it. */
@@ -20,11 +25,13 @@ export function committedSentence(
   seats: readonly SeatView[],
   { committedWord, entry }: Terms,
 ): string {
-  const indexOf = ({ summary }: SeatView): number | undefined => summary?.commitIndex;
+  const indexOf = ({ summary }: SeatView): number | undefined =>
+    summary ? committedIndexOf(summary) : undefined;
   const index = highestPlausibleNumber(seats, indexOf, 0);
   const speaker = seats.find((seat) => indexOf(seat) === index);
   if (!speaker) return `${committedWord} to ${entry} 0`;
-  const says = index > clusterCommitIndex(seats) ? `, says ${speaker.name}` : '';
+  const says =
+    index > (highestCorroboratedNumber(seats, indexOf) ?? 0) ? `, says ${speaker.name}` : '';
   return `${committedWord} to ${entry} ${index}${says}`;
 }
 
@@ -43,7 +50,7 @@ export function seatSentence(seat: SeatView, quorum: number, screen: ProtocolUi)
     const write = lastWriteOf(seat);
     if (write) parts.push(`its copy: ${describeFace(write)}`);
     if (isForked(seat)) parts.push('part of a fork');
-    if (isCountingVotes(summary)) parts.push(words.voteCountText(summary.votes.length, quorum));
+    if (isCountingVotes(summary)) parts.push(voteCountOf(summary, quorum, words));
     const under = progress(summary)?.text;
     if (under !== undefined) parts.push(under);
     parts.push(describeLogProgress(summary, words));

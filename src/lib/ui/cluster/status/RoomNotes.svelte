@@ -21,6 +21,7 @@
     readonly header: RoomHeader;
     readonly actions: RoomMoveActions & {
       changeCluster(change: Pick<GoneBotsView, 'state'>): unknown;
+      startClocks(): unknown;
     };
     /** Whether the screen has a headline, which already reports freezes, cluster changes and slowness. */
     readonly hasHeadline?: boolean;
@@ -85,6 +86,9 @@
     <Icon name="snow" size={18} /><span class="number">
       <Text value="{freeze.title} {isWall ? '' : freeze.reason}" />
     </span>
+    {#if header.facilitator && frozenUntil === null}
+      <button type="button" onclick={() => actions.startClocks()}>Start the clocks</button>
+    {/if}
   </p>
 {/if}
 {#if header.slowness !== '' && !hasHeadline}

@@ -131,7 +131,7 @@ export function describeFreeze(header: RoomHeader): RoomHoldup {
 }
 
 /** Says how long a message desk can stop the clocks. */
-export const clockStopEndText = `They run again when no message is held, or after ${formatDuration(clocksStoppedMsMax)}.`;
+export const clockStopEndText = `The clocks run again when no message is held, or after ${formatDuration(clocksStoppedMsMax)}.`;
 
 /**
  * Says how many more faults the cluster tolerates.

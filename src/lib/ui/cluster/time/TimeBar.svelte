@@ -27,8 +27,10 @@
     readonly status?: Snippet | undefined;
     /** Whether the screen has received only a sample of the messages, as in a large cluster. */
     readonly isCoarse?: boolean | undefined;
+    /** Whether the tab's record has moments from before this page was loaded. */
+    readonly hasEarlier?: boolean | undefined;
   }
-  const { header, status, isCoarse = false }: Props = $props();
+  const { header, status, isCoarse = false, hasEarlier = false }: Props = $props();
   const current = getTimeTravel();
   const timeTravel = $derived(current());
 
@@ -57,7 +59,7 @@
   onmousedown={(event) => event.target instanceof HTMLInputElement || event.preventDefault()}
 >
   <PlaybackControls {timeTravel} />
-  <p class={['number', { 'has-note': isCoarse }]}>
+  <p class={['number', { 'has-note': isCoarse || hasEarlier }]}>
     {#if status}
       {@render status()}
     {:else if !header}
@@ -78,7 +80,10 @@
     {:else}
       <b>Live</b> <span>drag to look back</span>
     {/if}
-    {#if isCoarse}<span class="coarse">A large room: you see only some messages.</span>{/if}
+    {#if isCoarse}<span class="remark">A large room: you see only some messages.</span>{/if}
+    {#if hasEarlier}
+      <span class="remark">Moments before the reload: save the run under Room, Recording.</span>
+    {/if}
   </p>
   {#if past && header?.facilitator}
     <button type="button" aria-pressed={timeTravel.isShared} onclick={() => timeTravel.share()}>
@@ -114,7 +119,7 @@
     color: var(--ink-soft);
   }
 
-  p > .coarse {
+  p > .remark {
     display: block;
   }
 
@@ -168,7 +173,7 @@
     }
 
     p:not(.has-note),
-    p > :global(:not(.coarse)),
+    p > :global(:not(.remark)),
     .sliders :global(:is(.scale, .whole)) {
       display: none;
     }

@@ -14,7 +14,7 @@
    * its last row, so this row has none.
    */
   type Props = ComponentProps<typeof LogStrip> & ComponentProps<typeof TimeBar>;
-  const { picture, isSubjective, header, status, isCoarse }: Props = $props();
+  const { picture, isSubjective, ...bar }: Props = $props();
   const current = getTimeTravel();
   const timeTravel = $derived(current());
   const { isBarOpen, isSaved } = $derived(timeTravel);
@@ -30,7 +30,7 @@
     </div>
   {/if}
   {#if isBarOpen}
-    <div class="bar"><TimeBar {header} {status} {isCoarse} /></div>
+    <div class="bar"><TimeBar {...bar} /></div>
   {:else if !timeTravel.isOpen}
     <PlayButton {timeTravel} />
   {/if}

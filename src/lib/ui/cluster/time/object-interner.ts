@@ -2,7 +2,7 @@
  * Replaces equal parts of many values by one object. A picture of a room is mostly equal to the one before it, and
  * replicas hold the same entries, so a long history costs little memory.
  */
-import { mapParts } from '#ui/base/kit/map-parts.ts';
+import { isPlainData, mapParts } from '#ui/base/kit/map-parts.ts';
 
 /** The size of each of the cache's two generations. The older one is dropped when the newer one is full. */
 const generationMax = 4_096;
@@ -20,7 +20,7 @@ export class ObjectInterner {
   readonly #cache = new WeakMap<object, Shared>();
   #nextId = 1;
 
-  /** Returns an equal value that reuses the parts of earlier values. `value` must be immutable plain data. */
+  /** Returns an equal value that reuses the parts of earlier values. Its plain data must be immutable. */
   share<T extends object>(value: T): T {
     return this.#of(value).value as T;
   }
@@ -28,6 +28,12 @@ export class ObjectInterner {
   #of(value: object): Shared {
     const cache = this.#cache.get(value);
     if (cache) return cache;
+    // An instance of a class equals only itself.
+    if (!isPlainData(value)) {
+      const unique = { id: this.#nextId++, value };
+      this.#cache.set(value, unique);
+      return unique;
+    }
     let text = Array.isArray(value) ? '[' : `{${Object.keys(value).join()}}`;
     const same = mapParts(value, (part) => {
       if (typeof part === 'object' && part !== null) {

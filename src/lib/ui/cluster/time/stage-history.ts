@@ -12,6 +12,9 @@ import { withoutRuleIds } from '#ui/base/kit/text/rule-ids.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
+import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
+import type { MessageCountsView } from '#ui/cluster/measure/message-meter.ts';
+import type { SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
 import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
@@ -22,7 +25,7 @@ import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 /** What a stage draws of one moment. */
 export interface StagePicture {
   readonly header: Pick<RoomHeader, 'epoch' | 'protocol' | 'quorum' | 'switches' | 'partition'> &
-    Partial<Pick<RoomHeader, 'isWriteWaiting'>>;
+    Partial<Pick<RoomHeader, 'isWriteWaiting' | 'profile' | 'bug'>>;
   readonly seats: readonly SeatView[];
   readonly flights: readonly InFlightMessage[];
   readonly commands: readonly CommandHistoryEntry[];
@@ -35,12 +38,33 @@ export interface StagePicture {
   readonly lacksProofs?: boolean;
 }
 
+/** All that the panels of a screen say about one moment. They get nothing else, so none can show another moment. */
+export interface ShownMoment extends StagePicture, Partial<Hindsight> {
+  /** Declared and proved lies; `null` before the first epoch. */
+  readonly forensics: ForensicsView | null;
+  /** `null` if the protocol defines no counts of messages. */
+  readonly counts: MessageCountsView | null;
+  /** The space–time diagram of the moment's epoch, which may have grown since; `null` before the first epoch. */
+  readonly steps: SpaceTimeView | null;
+  /** The slot that a scenario's caption is about. */
+  readonly slot?: number | undefined;
+  /** Whether it shows only what one simulated replica can know. */
+  readonly isSubjective?: boolean;
+}
+
 /** Entries that a replica removed later, and after how many ms: by seat, then by index. */
 export type RemovedLogEntries = ReadonlyMap<ReplicaId, ReadonlyMap<number, number>>;
 
-/** A picture, with facts that became known later. */
-export interface PastStagePicture extends StagePicture {
+/** What became known of a moment's logs later. Only the section *Known later* shows it. */
+export interface Hindsight {
+  /** The seats, each with the log that it has reported after a silence. */
+  readonly laterLogs: readonly SeatView[];
   readonly removed: RemovedLogEntries;
+}
+
+export interface PastStagePicture extends StagePicture, Hindsight {
+  /** When it was drawn. */
+  readonly at: number;
 }
 
 export interface HistoryMoment {
@@ -88,17 +112,18 @@ export function momentIndexAt(
 /** The picture of `time`; `null` if the run is empty. */
 export function stagePictureAt(run: StageHistory, time: number): PastStagePicture | null {
   const index = momentIndexAt(run, time);
-  const picture = run.moments[index]?.picture;
-  if (!picture) return null;
+  const moment = run.moments[index];
+  if (!moment) return null;
+  const { at, picture } = moment;
   // Each epoch has its own log, so the next one says nothing about this one's entries.
   const restOfEpoch = run.moments
     .slice(index)
     .filter((moment) => moment.picture.header.epoch === picture.header.epoch);
-  const seats = picture.seats.map((seat) =>
+  const laterLogs = picture.seats.map((seat) =>
     run.isExact ? seat : heardLater(restOfEpoch, seat, time),
   );
-  const removed = removedLater(restOfEpoch, seats, time);
-  return { ...picture, seats, removed, flights: flightsAround(run, index) };
+  const removed = removedLater(restOfEpoch, laterLogs, time);
+  return { ...picture, at, laterLogs, removed, flights: flightsAround(run, index) };
 }
 
 /** If `seat` was silent at `time`, fills in the log from its next report. The rest is from its previous report. */
@@ -110,8 +135,8 @@ function heardLater(moments: readonly HistoryMoment[], seat: SeatView, time: num
     if (!silence || silence.to < time) continue;
     if (silence.from > time) return seat;
     const { log, lastIndex } = silence.summary;
-    const shown = { summary: { ...summary, log, lastIndex }, heardLaterMs: silence.to - time };
-    return { ...seat, ...shown, stale: false, slow: null, heardAgoMs: 0 };
+    const known = { ...summary, log, lastIndex };
+    return { ...seat, summary: known, stale: false, heardLaterMs: silence.to - time };
   }
   return seat;
 }

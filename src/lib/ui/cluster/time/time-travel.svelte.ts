@@ -123,10 +123,15 @@ export class TimeTravel {
     if (this.isOpen && this.picture) this.picture = stagePictureAt(this.run, this.position);
   }
 
+  /** The time of the picture on the stage, in ms; `Infinity` for a live room. A room shows its next drawing after `position`. */
+  get shownAt(): number {
+    return this.picture ? Math.max(this.position, this.picture.at) : Infinity;
+  }
+
   /** The run, with the time of the picture on the stage in ms. */
   get history(): { readonly run: StageHistory; readonly now: number } {
     const { run } = this;
-    return { run, now: this.picture ? this.position : (run.moments.at(-1)?.at ?? 0) };
+    return { run, now: this.picture ? this.shownAt : (run.moments.at(-1)?.at ?? 0) };
   }
 
   /** The newest moment that can be shown. */

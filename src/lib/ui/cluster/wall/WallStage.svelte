@@ -66,7 +66,7 @@
     return part?.buildWallTable(facts) ?? wallLogsTable(facts, room.screen, disputed?.row);
   });
   const lie = $derived.by(() => {
-    const until = timeTravel().picture ? timeTravel().position : Infinity;
+    const until = timeTravel().shownAt;
     const earlier = moments.filter(({ at }) => at <= until);
     return table.lie || describeKnownLie(picture, earlier);
   });

@@ -38,6 +38,7 @@ function roleOf(seat: SeatView, seats: readonly SeatView[], screen: ProtocolUi):
     );
     return terms.staleLeaderText && isReplaced ? 'thinks it leads' : 'leads';
   }
+  if (summary.isPreCandidate) return 'wants an election';
   if (summary.role === 'candidate') {
     return terms.votedForLabel === null && terms.era === 'view'
       ? 'wants a new leader'

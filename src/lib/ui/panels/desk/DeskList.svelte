@@ -46,10 +46,12 @@
   const waiting = $derived(rows.filter(({ state }) => state === 'waiting'));
   const held = $derived(rows.filter(({ state }) => state === 'held'));
   const earlier = $derived(rows.filter((row) => !isPending(row) && !row.isRoutine));
+  const kinds = $derived([...new Set(earlier.map(({ kind }) => kind))].sort());
+  /** The kind to which the earlier messages are narrowed; empty for all. */
+  let wantedKind = $state('');
   const routine = $derived(rows.filter((row) => !isPending(row) && row.isRoutine));
   const routineCount = $derived(routine.reduce((sum, { count }) => sum + count, 0));
   const mayRetry = $derived(view.mayStep && view.isUnanswered);
-  const mayActOn = (row: RowView) => view.mayStep || row.state !== 'waiting';
 
   const emptyText = $derived.by(() => {
     if (view.mayStep && view.time === 'frozen') {
@@ -72,14 +74,7 @@
 {#snippet list(label: string, some: readonly RowView[])}
   <ul aria-label={label}>
     {#each some as row (row.id)}
-      <DeskRow
-        {row}
-        {wording}
-        isOpen={row.id === openedId}
-        mayAct={mayActOn(row)}
-        onOpen={() => onOpen(row.id)}
-        {onAct}
-      />
+      <DeskRow {row} {wording} isOpen={row.id === openedId} onOpen={() => onOpen(row.id)} {onAct} />
     {/each}
   </ul>
 {/snippet}
@@ -88,7 +83,7 @@
   {#if some.length > 0}
     <h3 class="soft"><Text value={title} /></h3>
     {@render list(title, some)}
-    {#if some.length > 1 && some.every(mayActOn)}
+    {#if some.length > 1}
       <div class="all row tight">
         {#each actsOnAll as { type, label } (type)}
           {const ids = $derived(some.filter(({ acts }) => acts.includes(type)).map(({ id }) => id))}
@@ -152,8 +147,21 @@
     </div>
   {/if}
   {#if earlier.length > 0}
-    <h3 class="soft">Earlier</h3>
-    {@render list('Earlier', earlier)}
+    {const kind = $derived(kinds.includes(wantedKind) ? wantedKind : '')}
+    <div class="earlier row spread">
+      <h3 class="soft">Earlier</h3>
+      <select
+        aria-label="Kind of earlier messages"
+        value={kind}
+        onchange={({ currentTarget }) => (wantedKind = currentTarget.value)}
+      >
+        <option value="">All kinds</option>
+        {#each kinds as one (one)}
+          <option value={one} translate="no">{one}</option>
+        {/each}
+      </select>
+    </div>
+    {@render list('Earlier', kind ? earlier.filter((row) => row.kind === kind) : earlier)}
   {/if}
   {#if routine.length > 0}
     <div class="routine">
@@ -180,6 +188,17 @@
 
   span {
     font-weight: var(--regular);
+  }
+
+  .earlier {
+    padding: var(--s1) var(--s2) 2px 0;
+  }
+
+  select {
+    width: auto;
+    min-width: 0;
+    min-height: 30px;
+    padding-block: 0;
   }
 
   .all > button {

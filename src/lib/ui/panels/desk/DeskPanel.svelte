@@ -1,13 +1,18 @@
 <script lang="ts">
   import { tick, untrack, type Snippet } from 'svelte';
-  import type { SeatView } from '#runtime/cluster/seat-view.ts';
+  import { SvelteMap } from 'svelte/reactivity';
+  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+  import { isReplicaDown } from '#runtime/cluster/seat-view.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import GuideLink from '#ui/base/site/GuideLink.svelte';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
+  import DeskChoice from './DeskChoice.svelte';
   import DeskList from './DeskList.svelte';
   import type { DeskPanelActions, DeskPanelView } from './desk-panel-view.ts';
+  import { deskTimeText, heldRowsOf } from './desk-text.ts';
   import { keepFocus } from './keep-focus.ts';
+  import { emptyDraft, type Draft } from './message/draft.ts';
   import OpenMessage from './message/OpenMessage.svelte';
   import ReplicaLogAndVote from './ReplicaLogAndVote.svelte';
   import StopAt from './StopAt.svelte';
@@ -20,44 +25,52 @@
     readonly view: DeskPanelView;
     readonly actions: DeskPanelActions;
     readonly onClose: () => void;
+    readonly onChoose: (replica: ReplicaId) => void;
     /** The driver's extra controls, on a line below the head. */
     readonly tools?: Snippet | undefined;
-    /** With these, a person who takes steps by hand sees the replica's log and vote. */
-    readonly seats?: readonly SeatView[] | undefined;
+    /** Whether a person who takes steps by hand sees the replica's log and vote here. */
+    readonly showsLog?: boolean;
   }
-  const { view, actions, onClose, tools, seats = [] }: Props = $props();
+  const { view, actions, onClose, onChoose, tools, showsLog = true }: Props = $props();
   const people = getPeopleDirectory();
-  const { self, desk } = $derived(view);
-  const summary = $derived(seats.find(({ id }) => id === self)?.summary);
+  const { self, desk, seats } = $derived(view);
+  const seat = $derived(seats.find(({ id }) => id === self));
   const title = $derived(people.isSelf(self) ? 'My messages' : `${people.nameOf(self)}’s messages`);
 
+  /** After a press in the list or in a message, no newly held message takes its place for so long, in ms. */
+  const busyMs = 3_000;
+
+  let panes: HTMLElement;
   let listPane: HTMLElement;
   let messagePane = $state<HTMLElement>();
   let openedId = $state<string | null>(null);
   const opened = $derived(desk?.rows.find(({ id }) => id === openedId));
-  const firstHeld = $derived(desk?.rows.find(({ heldFor }) => heldFor.length > 0)?.id);
-  const isHolding = $derived(firstHeld !== undefined);
+  const heldIds = $derived(heldRowsOf(desk).map(({ id }) => id));
+  const otherHeld = $derived(heldIds.filter((id) => id !== openedId));
   const isArmed = $derived(desk !== null && (desk.stopAt.length > 0 || desk.preparedFor !== null));
-  const stopsClocks = $derived(isHolding && view.mayStopClocks && view.time === 'stopped');
+  /** By replica and row. */
+  const drafts = new SvelteMap<string, Draft>();
 
-  const timeText = $derived.by(() => {
-    if (view.time === 'frozen') {
-      return view.mayStep ? 'Time stands still. You choose what happens next.' : 'Time is frozen.';
-    }
-    if (view.time === 'stopped') return 'The clocks are stopped. Other messages still travel.';
-    return view.mayStopClocks
-      ? 'A held message stops all clocks, so you have time.'
-      : 'The clocks run here, also while you hold a message.';
-  });
+  let busyUntil = 0;
+  function onPress({ target }: Event) {
+    busyUntil = panes.contains(target as Node) ? performance.now() + busyMs : 0;
+  }
 
   $effect.pre(() => {
     void self;
     openedId = null;
   });
 
+  // The whole room may wait for a newly held message, so it comes to the front.
+  let heldBefore: readonly string[] = [];
   $effect(() => {
-    void self;
-    if (isHolding) untrack(() => !opened && void open(firstHeld ?? null));
+    const fresh = heldIds.find((id) => !heldBefore.includes(id));
+    const isBusy = untrack(() => {
+      if (opened?.heldFor.length) return true;
+      return (opened !== undefined || heldBefore.length > 0) && performance.now() < busyUntil;
+    });
+    heldBefore = heldIds;
+    if (fresh && !isBusy) untrack(() => void open(fresh));
   });
 
   $effect(() => {
@@ -83,6 +96,8 @@
   }
 </script>
 
+<svelte:window onpointerdowncapture={onPress} onkeydowncapture={onPress} />
+
 <section
   {@attach keepFocus}
   class="surface"
@@ -101,36 +116,34 @@
       <Icon name="close" />
     </button>
   </header>
-  {#if tools}<div class="tools">{@render tools()}</div>{/if}
-  <div
-    class={[
-      'time row spread small',
-      { 'wash-ok': view.time === 'stopped', frozen: view.time === 'frozen' },
-    ]}
-  >
-    <p role="status">
-      <Text
-        value={desk?.preparedFor ? `An edit waits for the next ${desk.preparedFor}.` : timeText}
-      />
-    </p>
+  <div class={['tools', { spare: desk && !tools }]}>
+    <DeskChoice {view} {onChoose} children={tools} />
+  </div>
+  <div class={['time row spread small', { 'wash-ok': view.time === 'stopped' }]}>
+    <p role="status"><Text value={deskTimeText(view)} /></p>
+    {#if opened && otherHeld.length > 0}
+      <button class="wash-unknown" type="button" onclick={() => open(otherHeld[0] ?? null)}>
+        <Text value="{otherHeld.length} {opened.heldFor.length > 0 ? 'more ' : ''}held" />
+      </button>
+    {/if}
     {#if desk?.preparedFor}
       <button type="button" onclick={() => actions.actAtDesk({ type: 'unprepare' })}>
         Cancel the edit
       </button>
-    {:else if isHolding || isArmed}
+    {:else if heldIds.length > 0 || isArmed}
       <button
         type="button"
         title="Delivers all that is held, and stops at nothing"
         onclick={() => actions.actAtDesk({ type: 'clear' })}
       >
-        <Text value={stopsClocks ? 'Start the clocks' : 'Let all go'} />
+        Let all go
       </button>
     {/if}
   </div>
-  <div class="panes">
+  <div bind:this={panes} class="panes">
     <div bind:this={listPane} class="list" tabindex="-1">
-      {#if summary && view.mayStep && view.time === 'frozen'}
-        <div class="remark"><ReplicaLogAndVote {summary} {seats} /></div>
+      {#if showsLog && seat?.summary && view.mayStep && view.time === 'frozen'}
+        <div class="remark"><ReplicaLogAndVote summary={seat.summary} {seats} /></div>
       {/if}
       {#if desk}
         {#if desk.problem && !opened}
@@ -140,7 +153,16 @@
           <DeskList {view} {desk} {openedId} onOpen={open} onAct={actions.actAtDesk} />
         {/key}
       {:else}
-        <p class="remark small soft">The replica does not run.</p>
+        <p class="remark small soft">
+          {#if seat && isReplicaDown(seat)}
+            <Text value="{seat.name} is down, so it has no messages." />
+            {#if seats.some(({ id, isInReach }) => isInReach && id !== self)}
+              <Text value="Choose another replica above." />
+            {/if}
+          {:else}
+            <Text value="Waiting for the replica…" />
+          {/if}
+        </p>
         {#if view.mayStep && view.isUnanswered}
           <p class="remark">
             <button type="button" onclick={() => actions.actAtDesk({ type: 'retry' })}>
@@ -152,7 +174,16 @@
     </div>
     {#if opened}
       <div bind:this={messagePane} class="message" tabindex="-1">
-        {#key opened.id}<OpenMessage {view} row={opened} {actions} onBack={back} />{/key}
+        {#key opened.id}
+          {const key = $derived(`${self} ${opened.id}`)}
+          <OpenMessage
+            {view}
+            row={opened}
+            {actions}
+            bind:draft={() => drafts.get(key) ?? emptyDraft, (draft) => drafts.set(key, draft)}
+            onBack={back}
+          />
+        {/key}
       </div>
     {:else}
       <div class="message hint small soft stack">
@@ -198,6 +229,10 @@
     padding: 2px var(--s2) 2px var(--s3);
     line-height: 1.2;
     border-block: 1px solid var(--line);
+  }
+
+  .time p {
+    flex: 1;
   }
 
   .time:not(.wash-ok) p {
@@ -277,7 +312,9 @@
       padding-block: 2px;
     }
 
-    .frozen:not(:has(button)),
+    /* The ring also leads to another desk, and the headline says whether time stands still. */
+    .spare,
+    .time:not(.wash-ok, :has(button)),
     [data-open-message] .tools {
       display: none;
     }

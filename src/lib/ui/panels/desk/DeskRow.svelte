@@ -12,11 +12,10 @@
     readonly row: RowView;
     readonly wording: RowWording;
     readonly isOpen: boolean;
-    readonly mayAct: boolean;
     readonly onOpen: () => void;
     readonly onAct: (command: DeskCommand) => void;
   }
-  const { row, wording, isOpen, mayAct, onOpen, onAct }: Props = $props();
+  const { row, wording, isOpen, onOpen, onAct }: Props = $props();
   const { title, peers, fields, marks } = $derived(rowTextOf(row, wording));
   const name = $derived(`${title} ${peers}`.trim());
   const isWaiting = $derived(isOnItsWay(row));
@@ -59,8 +58,10 @@
       {/if}
       <span class="peers soft ellipsis"><Text value={peers} /></span>
     </span>
-    <span class="line">
-      <span class={['fields soft number', { ellipsis: !isWaiting }]}><Text value={fields} /></span>
+    <span class="line content">
+      {#each fields.match(/[^,\s][^,]*,?/g) ?? [] as field, i (i)}
+        <span class="soft number"><Text value={field} /></span>
+      {/each}
       {#if word}
         <b class="chip word ellipsis" translate="no" style:background={colour}>{word}</b>
       {/if}
@@ -69,7 +70,7 @@
       {/each}
     </span>
   </button>
-  {#if mayAct && (isWaiting || row.state === 'held')}
+  {#if isWaiting || row.state === 'held'}
     <div class="acts row tight">
       {#each mainActs.filter(isOffered) as { type, label } (type)}
         <button
@@ -139,7 +140,12 @@
     align-items: baseline;
   }
 
-  .number:not(.fields) {
+  .content {
+    flex-wrap: wrap;
+    row-gap: 1px;
+  }
+
+  .line:not(.content) .number {
     flex: none;
   }
 

@@ -3,7 +3,7 @@
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
-  import type { SeatView } from '#runtime/cluster/seat-view.ts';
+  import { committedIndexOf, type SeatView } from '#runtime/cluster/seat-view.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { describeLogProgress } from '#ui/cluster/model/seat-text.ts';
 
@@ -21,7 +21,7 @@
 <p class="small soft number">
   {#each summary.log.slice(-4) as { index, term, batch } (index)}
     <b
-      class={{ open: index > summary.commitIndex }}
+      class={{ open: index > committedIndexOf(summary) }}
       style:background={eraColour(term, terms.firstEra)}
       title={batchText(batch)}
       aria-hidden="true"

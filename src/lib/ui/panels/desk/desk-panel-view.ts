@@ -1,12 +1,15 @@
 /** What the message desk of one replica shows, in a room and in a simulated cluster. */
 import type * as v from 'valibot';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { DeskCommand, DeskView, DeskWatch } from '#runtime/tab/desk-view.ts';
 import type { TimeMode } from '#runtime/tab/worker-messages.ts';
 
 export interface DeskPanelView {
   /** The replica whose desk this is. */
   readonly self: ReplicaId;
+  /** All replicas. The person can turn to the desks of those in reach. */
+  readonly seats: readonly SeatView[];
   /** The epoch's voters, in roster order. */
   readonly voters: readonly ReplicaId[];
   /** The other replicas of the cluster. */

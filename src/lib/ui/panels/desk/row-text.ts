@@ -26,7 +26,7 @@ export interface RowWording {
 const namesMax = 2;
 
 function peersText(row: RowView, { view, nameOf }: RowWording): string {
-  const ids = row.heldFor.length > 0 ? row.heldFor : row.peers;
+  const ids = [row.heldFor, row.droppedFor].find(({ length }) => length > 0) ?? row.peers;
   const names = ids.length > namesMax ? `${ids.length} replicas` : ids.map(nameOf).join(', ');
   if (row.direction === 'in') return `from ${names}`;
   const isToAll = ids.length > 1 && view.peers.every((id) => ids.includes(id));

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { PaceChoice } from '#protocols/shared/contract/timing.ts';
   import { protocolNamed } from '#protocols/registry.ts';
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
@@ -12,12 +11,10 @@
   /** How the cluster is set up. */
   interface Props {
     readonly picture: Pick<StagePicture, 'header' | 'seats'>;
-    /** The timing profile; absent in a saved run. */
-    readonly profile?: PaceChoice;
     /** Extra rows for the list, as pairs of `dt` and `dd`. */
-    readonly children?: Snippet;
+    readonly children?: Snippet | undefined;
   }
-  const { picture, profile, children }: Props = $props();
+  const { picture, children }: Props = $props();
   const { header, seats } = $derived(picture);
   const { title, switches } = $derived(protocolNamed(header.protocol));
 </script>
@@ -26,14 +23,18 @@
   <dl class="facts number">
     <dt><Explained text="Quorum" /></dt>
     <dd><Text value={describeQuorumCounts(quorumCountsOf(seats, header.quorum))} /></dd>
-    {#if profile}
+    {#if header.profile}
       <dt>Timeouts</dt>
-      <dd><Text value={timeoutsTitle(profile)} /></dd>
+      <dd><Text value={timeoutsTitle(header.profile)} /></dd>
     {/if}
     {#each switches.filter(({ name }) => header.switches.includes(name)) as one (one.name)}
       <dt><Text value={one.title} /></dt>
       <dd><Text value="On. {one.benefit}" /></dd>
     {/each}
+    {#if header.bug}
+      <dt>Lab</dt>
+      <dd><Text value="Every replica makes the mistake “{header.bug}”." /></dd>
+    {/if}
     {@render children?.()}
   </dl>
 </InspectorSection>

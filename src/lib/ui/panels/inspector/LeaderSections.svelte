@@ -10,10 +10,8 @@
   interface Props {
     readonly view: ControlsView;
     readonly controls: ReplicaControls;
-    /** Whether the controls are disabled because the user is viewing the past. */
-    readonly isClosed: boolean;
   }
-  const { view, controls, isClosed }: Props = $props();
+  const { view, controls }: Props = $props();
 </script>
 
 {#if view.requestStatus !== ''}
@@ -23,11 +21,11 @@
 {/if}
 {#if view.leadership !== null}
   <InspectorSection title="You lead" summary={pluralize(view.header.voters, 'replica')}>
-    <fieldset class="stack" disabled={isClosed}>
+    <div class="stack">
       <LeaderActions
         members={view.leadership}
         onAct={(operation) => controls.perform({ type: 'operate', operation })}
       />
-    </fieldset>
+    </div>
   </InspectorSection>
 {/if}

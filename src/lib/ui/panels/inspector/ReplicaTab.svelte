@@ -10,9 +10,9 @@
     readonly seats: readonly SeatView[];
     readonly quorum: number;
     /** The screen's own buttons for a replica, as on the ring. */
-    readonly seatActions?: Snippet<[SeatView]>;
+    readonly seatActions?: Snippet<[SeatView]> | undefined;
     /** Extra content, shown if the selected replica is the user's own, or if the user has no replica. */
-    readonly own?: Snippet;
+    readonly own?: Snippet | undefined;
   }
   const { inspector, seats, quorum, seatActions, own }: Props = $props();
   const mine = $derived(seats.find((one) => one.mine));

@@ -3,33 +3,31 @@
   import { protocolNamed } from '#protocols/registry.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { countActiveLiars, spareFaultVerb } from '#ui/cluster/lies/fault-budget.ts';
-  import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
   import {
     describeFaultMargin,
     describeQuorumCounts,
     quorumCountsOf,
   } from '#ui/cluster/status/status-text.ts';
-  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
 
   /**
    * The cluster's status in the top bar: `PBFT · 3 of 4 needed · no more may fail or lie`. A phone shows only the
    * protocol.
    */
   interface Props {
-    readonly picture: Pick<StagePicture, 'header' | 'seats'>;
-    readonly budget: FaultBudgetView | null;
+    readonly moment: Pick<ShownMoment, 'header' | 'seats' | 'forensics'>;
     /** Extra status items, as `li` elements. */
     readonly children?: Snippet;
   }
-  const { picture, budget, children }: Props = $props();
-  const { header, seats } = $derived(picture);
+  const { moment, children }: Props = $props();
+  const { header, seats, forensics } = $derived(moment);
   const { title, terms } = $derived(protocolNamed(header.protocol));
   const counts = $derived(quorumCountsOf(seats, header.quorum));
   const margin = $derived(
     describeFaultMargin(
       { ...counts, switches: header.switches },
       terms,
-      countActiveLiars(budget, seats),
+      forensics ? countActiveLiars(forensics.budget, seats) : 0,
       spareFaultVerb(seats, terms),
     ),
   );

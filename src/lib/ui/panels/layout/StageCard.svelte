@@ -72,6 +72,11 @@
     grid-template: 'head' fit-content(55%) 'middle' minmax(0, 1fr) 'below' auto / minmax(0, 1fr);
   }
 
+  /* Beside the desk, a long headline takes room from the ring instead of shrinking. */
+  .small-stage {
+    --reason-min: 12px;
+  }
+
   .past {
     border-color: var(--ink);
     box-shadow: 0 0 0 2px var(--ink);
@@ -182,7 +187,7 @@
       grid-template-rows: fit-content(24dvh) max(100px, 70dvh - 350px) auto;
     }
 
-    .small-stage .head :global(.headline) {
+    .small-stage .head :global(.headline:not([data-overflowing])) {
       height: 3.5rem;
     }
   }

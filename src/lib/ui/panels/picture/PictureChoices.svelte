@@ -5,11 +5,11 @@
   import GuideLink from '#ui/base/site/GuideLink.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { diagramExcerptOf } from '#ui/cluster/diagram/excerpt.ts';
-  import type { SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
+  import DisputeNote from '#ui/cluster/stage/DisputeNote.svelte';
   import ProtocolDetail from '#ui/cluster/stage/ProtocolDetail.svelte';
-  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import type { InspectorTab } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import DiagramDrawing from './DiagramDrawing.svelte';
@@ -21,42 +21,40 @@
   /** The content of *Save the picture*: which drawing, its options, and its preview. */
   interface Props {
     /** The moment on the stage, after the filter of untrusted text. */
-    readonly picture: StagePicture;
-    /** The diagram of the picture's epoch; `null` if the screen does not have it. */
-    readonly steps: SpaceTimeView | null;
+    readonly moment: ShownMoment;
     /** The inspector's open tab, whose drawing is offered first. */
     readonly tab?: InspectorTab | undefined;
     readonly scenario?: PictureScenario | undefined;
-    /** Whether the picture shows only what one simulated replica can know. */
-    readonly isSubjective?: boolean;
     /** More choices, such as a scenario's stops. */
     readonly children?: Snippet;
   }
-  const { picture: seen, steps, tab, scenario, isSubjective = false, children }: Props = $props();
+  const { moment, tab, scenario, children }: Props = $props();
+  const { isSubjective = false } = $derived(moment);
+  const steps = $derived(isSubjective ? null : moment.steps);
 
   type Kind = 'stage' | 'logs' | 'closeUp' | 'messages';
   /** The rows of the diagram: as many as one can read on a slide, and as many as a phone's canvas can hold. */
   const diagramRows = { usual: 16, min: 4, max: 120 };
 
   const timeTravel = getTimeTravel();
-  const { protocol } = $derived(seen.header);
+  const { protocol } = $derived(moment.header);
   setRoomProtocol(() => protocol);
   const { terms, closeUp, closeUpName, copies, instances } = $derived(protocolUiOf(protocol));
   const hasLog = $derived(!copies && !instances);
   // Whoever looks at the slide has no replica of their own.
   const picture = $derived({
-    ...seen,
-    seats: seen.seats.map((seat) => ({ ...seat, mine: false })),
+    ...moment,
+    seats: moment.seats.map((seat) => ({ ...seat, mine: false })),
   });
   const caption = $derived(
-    pictureCaptionOf(seen, { history: timeTravel().history, scenario, isSubjective }),
+    pictureCaptionOf(moment, { history: timeTravel().history, scenario, isSubjective }),
   );
 
   const names: Readonly<Record<Kind, string | undefined>> = $derived({
     stage: 'Stage',
     logs: hasLog ? 'Logs' : terms.logs,
     closeUp: closeUpName,
-    messages: steps ? 'Messages' : undefined,
+    messages: steps?.chart.points.length ? 'Messages' : undefined,
   });
   const kinds = $derived((Object.keys(names) as Kind[]).filter((one) => names[one]));
   let wanted = $state(untrack(firstKind));
@@ -79,7 +77,7 @@
     chart &&
       diagramExcerptOf(chart, {
         protocol: protocolNamed(protocol),
-        until: timeTravel().position,
+        until: timeTravel().shownAt,
         routine: hasRoutine ? 'drawn' : 'left out',
       }),
   );
@@ -121,6 +119,7 @@
     {const first = $derived(Math.max(0, end - rowCount))}
     <DiagramDrawing {picture} steps={excerpt} {first} last={end - 1} {hasRoutine} />
   {/if}
+  {#if kind === 'logs' || kind === 'closeUp'}<DisputeNote {moment} />{/if}
   {#snippet options()}
     {#if kind === 'logs' && hasLog}
       <label class="checkable">

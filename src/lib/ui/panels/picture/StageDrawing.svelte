@@ -4,12 +4,13 @@
   import LegendMarks from '#ui/cluster/stage/legend/LegendMarks.svelte';
   import LegendMessages from '#ui/cluster/stage/legend/LegendMessages.svelte';
   import LegendNodes from '#ui/cluster/stage/legend/LegendNodes.svelte';
+  import LogStrip from '#ui/cluster/stage/log/LogStrip.svelte';
   import Ring from '#ui/cluster/stage/ring/Ring.svelte';
-  import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+  import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
 
-  /** The ring for a file, beside the lines of the legend that it needs. */
-  const { picture: whole }: { readonly picture: StagePicture } = $props();
+  /** The ring and the log strip for a file, beside the lines of the legend that they need. */
+  const { picture: whole }: { readonly picture: ShownMoment } = $props();
   const timeTravel = getTimeTravel();
   /** A picture also holds messages that have just arrived, or will soon leave. The legend must not list them. */
   const picture = $derived.by(() => {
@@ -33,6 +34,7 @@
     <LegendMessages {only} />
   </div>
 </div>
+<div class="strip row"><LogStrip {picture} isSubjective={picture.isSubjective} /></div>
 
 <style>
   .stage {
@@ -40,6 +42,13 @@
     grid-template-columns: minmax(0, 1fr) calc(250 * var(--unit));
     gap: var(--s4);
     min-height: calc(400 * var(--unit));
+  }
+
+  /* A phone's strip is lower, but a file is the same on every device. */
+  .strip > :global(section) {
+    --card-height: 44px;
+
+    height: 64px;
   }
 
   .place {

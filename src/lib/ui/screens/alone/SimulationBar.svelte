@@ -1,13 +1,13 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
+  import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
   import MenuGroup from '#ui/base/kit/overlays/MenuGroup.svelte';
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
   import { isEmbedded } from '#ui/base/share/embed-context.ts';
   import OpenInSynod from '#ui/base/share/OpenInSynod.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
   import KeepWritingSwitch from '#ui/panels/controls/KeepWritingSwitch.svelte';
   import PartitionButton from '#ui/panels/controls/PartitionButton.svelte';
   import BarMenu from '#ui/panels/layout/BarMenu.svelte';
@@ -21,13 +21,13 @@
   /** The top bar of a simulated cluster: its title and status, the main tools, and the menu. */
   interface Props {
     readonly cluster: SimulatedCluster;
-    readonly budget: FaultBudgetView | null;
+    readonly moment: ShownMoment;
     readonly onKeepWriting: ((isOn: boolean) => void) | undefined;
     readonly onSheet: (sheet: SimulationSheet) => void;
     readonly onBranches: () => void;
     readonly onClose: () => void;
   }
-  const { cluster, budget, onKeepWriting, onSheet, onBranches, onClose }: Props = $props();
+  const { cluster, moment, onKeepWriting, onSheet, onBranches, onClose }: Props = $props();
   const { picture, frame, timeTravel } = $derived(cluster);
   const wide = new MediaQuery(media.wide);
   const phone = new MediaQuery(media.phone);
@@ -69,7 +69,7 @@
 <TopBar>
   <div class="what">
     <h1 class="ellipsis"><Text value={cluster.scenario.title} /></h1>
-    <ClusterStatus {picture} {budget}>
+    <ClusterStatus {moment}>
       <li><Text value="real code, simulated network" /></li>
       <li><Text value="{seconds} s" /></li>
     </ClusterStatus>

@@ -3,6 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import Headline from '#ui/cluster/headline/Headline.svelte';
   import type { LiarView } from '#ui/cluster/lies/forensics.ts';
+  import { clearAllDesksActions } from './desk/desk-steps.ts';
   import { sameClusterAnew, sameRunUnderPbft } from './next-cluster.ts';
   import { scenarioCaptionOf } from './scenario-caption.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
@@ -34,6 +35,7 @@
       {liar}
       isSubjective={cluster.isSubjective}
       {onProof}
+      onStartClocks={() => cluster.act(...clearAllDesksActions(cluster.frame))}
       onNewCluster={() => cluster.open(sameClusterAnew(cluster))}
       onPbft={() => cluster.open(sameRunUnderPbft(cluster))}
     />

@@ -21,6 +21,7 @@
   import RingAndLogs from './RingAndLogs.svelte';
   import { autoWriterAction, inputScriptActions } from './script-actions.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
+  import { simulatedMomentOf } from './simulated-moment.ts';
   import SimulationBar from './SimulationBar.svelte';
   import SimulationDetails from './SimulationDetails.svelte';
   import SimulationHeadline from './SimulationHeadline.svelte';
@@ -32,6 +33,7 @@
   const { frame, machine, machines, picture, timeTravel } = $derived(cluster);
   const { protocol, behaviours } = $derived(cluster.timeline.harness);
   const view = $derived(simulatedControlsView(frame, cluster.viewContext, behaviours));
+  const moment = $derived(simulatedMomentOf(cluster, view.forensics));
   setRoomProtocol(() => view.header.protocol);
   // `isSelf` is always false: in a simulation the user is identified by the seat that they control.
   setPeopleDirectory(() => ({ nameOf: (id) => cluster.viewContext.name(id), isSelf: () => false }));
@@ -147,7 +149,7 @@
   {#snippet bar()}
     <SimulationBar
       {cluster}
-      budget={view.forensics?.budget ?? null}
+      {moment}
       {onKeepWriting}
       {onSheet}
       onBranches={() => layout.inspect('Events')}
@@ -157,7 +159,7 @@
   {#snippet headline()}
     <SimulationHeadline
       {cluster}
-      liar={view.forensics?.liar}
+      liar={moment.forensics?.liar}
       onProof={() => layout.inspect('Lies')}
     />
   {/snippet}
@@ -188,6 +190,7 @@
       bind:this={detailsPanel}
       {inspector}
       {cluster}
+      {moment}
       {view}
       {controls}
       {seatActions}
@@ -214,5 +217,11 @@
 </RoomLayout>
 
 {#if sheet}
-  <SimulationSheets {cluster} {sheet} tab={inspector.openTab} onClose={() => (sheet = null)} />
+  <SimulationSheets
+    {cluster}
+    {moment}
+    {sheet}
+    tab={inspector.openTab}
+    onClose={() => (sheet = null)}
+  />
 {/if}

@@ -5,6 +5,7 @@
 <script lang="ts">
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
+  import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
   import Legend from '#ui/cluster/stage/legend/Legend.svelte';
   import type { InspectorTab } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import PictureLoader from '#ui/panels/picture/PictureLoader.svelte';
@@ -18,25 +19,19 @@
   /** The sheet that is open over a simulated cluster. */
   interface Props {
     readonly cluster: SimulatedCluster;
+    readonly moment: ShownMoment;
     readonly sheet: SimulationSheet;
     /** The inspector's open tab, if any. */
     readonly tab: InspectorTab | undefined;
     readonly onClose: () => void;
   }
-  const { cluster, sheet, tab, onClose }: Props = $props();
+  const { cluster, moment, sheet, tab, onClose }: Props = $props();
 </script>
 
 {#if sheet === 'legend'}
   <Legend {onClose} />
 {:else if sheet === 'picture'}
-  <PictureLoader
-    picture={cluster.picture}
-    steps={cluster.isSubjective ? null : cluster.timeline.observer.presenter.steps}
-    scenario={pictureScenarioOf(cluster)}
-    isSubjective={cluster.isSubjective}
-    {tab}
-    {onClose}
-  >
+  <PictureLoader {moment} scenario={pictureScenarioOf(cluster)} {tab} {onClose}>
     <ScenarioStops {cluster} />
   </PictureLoader>
 {:else if sheet === 'epoch'}

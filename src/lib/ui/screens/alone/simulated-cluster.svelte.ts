@@ -22,11 +22,11 @@ import type { ScriptView } from '#runtime/simulator/scripts/script-check.ts';
 import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 import { type DrawnLie, drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
 import { type PlaybackRate, TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
-import type { PastStagePicture, StagePicture } from '#ui/cluster/time/stage-history.ts';
+import type { Hindsight, PastStagePicture, StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { withoutAbsentReceivers } from '#ui/cluster/lies/told-lies.ts';
 import { partitionActions, scriptActionsOf, type MachineAction } from './script-actions.ts';
 import { DeskPlayback } from './desk/desk-playback.svelte.ts';
-import { clearDeskActions, waitingRowsAt } from './desk/desk-steps.ts';
+import { clearAllDesksActions, waitingRowsAt } from './desk/desk-steps.ts';
 import { divergenceTickOf, type SimulationBranch } from './branches/branch-tree.ts';
 import type { TimelineFrame } from './timeline-frame.ts';
 import {
@@ -160,7 +160,7 @@ export class SimulatedCluster {
       ? this.timeTravel.run.events.filter(({ about }) => about[0] === this.viewContext.self)
       : this.timeTravel.run.events,
   );
-  readonly picture: PastStagePicture = $derived.by(() => {
+  readonly picture: StagePicture & Pick<Hindsight, 'removed'> = $derived.by(() => {
     const { timeline, timeTravel, frame, viewContext, isSubjective } = this;
     const flights = inFlightMessagesAt(timeline, timeTravel.position, timeTravel.clock.rate);
     const picture = simulatedPicture(frame, viewContext, this.machines);
@@ -299,8 +299,7 @@ export class SimulatedCluster {
     this.isByHand = this.isDeskOpen = false;
     return this.#change(async () => {
       const { frame, timeline } = this;
-      const clears = frame.desks.flatMap((_, machine) => clearDeskActions(frame, machine));
-      if (frame === timeline.last) await this.#act(clears);
+      if (frame === timeline.last) await this.#act(clearAllDesksActions(frame));
       this.deskPlayback.open(null);
     });
   }

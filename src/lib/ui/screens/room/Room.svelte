@@ -19,7 +19,7 @@
   import RoomDetails from './RoomDetails.svelte';
   import RoomNotices from './RoomNotices.svelte';
   import RoomSheets, { type RoomSheet } from './RoomSheets.svelte';
-  import type { RoomView, RoomActions } from './room-view.ts';
+  import { shownMomentOf, type RoomView, type RoomActions } from './room-view.ts';
   import { presentPictureOf } from './slow-write.ts';
   import type { SuggestionActions } from './suggestions/suggestion.ts';
   import SuggestionLine from './suggestions/SuggestionLine.svelte';
@@ -70,6 +70,7 @@
 
   const timeTravel = getTimeTravel();
   const past = $derived(timeTravel().picture);
+  const moment = $derived(shownMomentOf(view, timeTravel()));
   const picture = $derived(past ?? presentPictureOf(view));
   const slowWrite = $derived(past ? null : view.slowWrite);
   /** The facilitator's actions are disabled while the user views the past. */
@@ -147,7 +148,7 @@
 <svelte:window {onkeydown} />
 
 {#snippet desk()}
-  <DeskLoader view={view.desk} {actions} seats={view.seats} onClose={closeDesk} />
+  <DeskLoader view={view.desk} {actions} onChoose={actions.giveDock} onClose={closeDesk} />
 {/snippet}
 
 <RoomLayout
@@ -155,7 +156,7 @@
   {picture}
   {inspector}
   docked={docked?.seat.id}
-  timeBar={{ header, isCoarse: view.isPastCoarse }}
+  timeBar={{ header, isCoarse: view.isPastCoarse, hasEarlier: view.hasEarlierRecord }}
   desk={isDeskOpen && !past ? desk : undefined}
 >
   {#snippet bar()}
@@ -164,15 +165,16 @@
   {/snippet}
   {#snippet headline()}
     <Headline
-      picture={past ?? view}
+      picture={moment}
       slowWrite={slowWrite?.progress}
-      room={header}
-      liar={view.forensics?.liar}
+      room={moment.header}
+      liar={moment.forensics?.liar}
       onProof={() => layout.inspect('Lies')}
       onPbft={suggestion?.repeatsLie ? undefined : () => actions.repeatLieUnder('pbft')}
       onNewCluster={
         mayOrder && !isPlain ? () => actions.changeCluster({ state: 'empty' }) : undefined
       }
+      onStartClocks={mayOrder ? actions.startClocks : undefined}
       remediesFor={(blamed) => fileRemediesOf(view, blamed, actions, () => (isEditingFile = true))}
     />
   {/snippet}
@@ -218,7 +220,7 @@
     />
   {/snippet}
   {#snippet details()}
-    <RoomDetails {inspector} {view} {actions} {seatActions} {memberChoice} {files} />
+    <RoomDetails {inspector} {moment} {view} {actions} {seatActions} {memberChoice} {files} />
   {/snippet}
   {#snippet dock()}
     <Dock

@@ -23,7 +23,7 @@
   import RoomBadges from './RoomBadges.svelte';
   import RoomMenu from './RoomMenu.svelte';
   import type { RoomSheet } from './RoomSheets.svelte';
-  import type { RoomActions, RoomView } from './room-view.ts';
+  import { shownMomentOf, type RoomActions, type RoomView } from './room-view.ts';
 
   /** The bar of a running room: its code, the status of the cluster on the stage, a facilitator's tools, and the menu. */
   interface Props {
@@ -37,7 +37,7 @@
   const { view, actions, back, lessons, menuItems, onSheet }: Props = $props();
   const { header } = $derived(view);
   const timeTravel = getTimeTravel();
-  const past = $derived(timeTravel().picture);
+  const moment = $derived(shownMomentOf(view, timeTravel()));
   const wide = new MediaQuery(media.wide);
   const phone = new MediaQuery(media.phone);
   const showsCode = $derived(!header.group && (!back || !phone.current));
@@ -86,9 +86,7 @@
       <Icon name="qr" size={18} /><span translate="no">{header.code}</span>
     </button>
   {/if}
-  <ClusterStatus picture={past ?? view} budget={past ? null : (view.forensics?.budget ?? null)}>
-    {#if !past || past.header.epoch === header.epoch}<RoomBadges {header} />{/if}
-  </ClusterStatus>
+  <ClusterStatus {moment}><RoomBadges header={moment.header} /></ClusterStatus>
   {#snippet tools()}
     {@render toolButtons(inBar)}
     <RoomMenu

@@ -31,7 +31,7 @@
   const { view, actions, tools, offersKeepWriting, offersInvite, menuItems, onSheet }: Props =
     $props();
   const { header, seatTransfers } = $derived(view);
-  const { isByHand, mayStopClocks, clockHolders } = $derived(header.facilitation);
+  const { isByHand, mayStopClocks } = $derived(header.facilitation);
   const timeTravel = getTimeTravel();
   const isPast = $derived(timeTravel().picture !== null);
   const people = getPeopleSheetOpener();
@@ -83,11 +83,6 @@
           >
             <Icon name={isByHand ? 'snow' : 'hand'} />
             <Text value={isByHand ? 'Take time back' : 'Hand time over'} />
-          </button>
-        {/if}
-        {#if clockHolders.length > 0}
-          <button type="button" title="The messages stay held" onclick={actions.startClocks}>
-            <Icon name="play" />Start the clocks
           </button>
         {/if}
         {@render opens('epoch', 'epoch', 'Change the cluster…')}

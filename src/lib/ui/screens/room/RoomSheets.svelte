@@ -20,7 +20,7 @@
   import SaveRun from '#ui/screens/saved-run/SaveRun.svelte';
   import AddPhoneSheet from './guests/AddPhoneSheet.svelte';
   import { addsPhones } from './guests/guest-view.ts';
-  import type { RoomView, RoomActions } from './room-view.ts';
+  import { shownMomentOf, type RoomView, type RoomActions } from './room-view.ts';
 
   /** The sheet that is open over the room, if any. */
   interface Props {
@@ -51,9 +51,7 @@
 {:else if sheet === 'legend'}
   <Legend {onClose} />
 {:else if sheet === 'picture'}
-  {const picture = $derived(timeTravel().picture ?? view)}
-  {const steps = $derived(picture.header.epoch === header.epoch ? view.steps : null)}
-  <PictureLoader {picture} {steps} {tab} {onClose} />
+  <PictureLoader moment={shownMomentOf(view, timeTravel())} {tab} {onClose} />
 {:else if sheet === 'epoch' && header.facilitator}
   <EpochSheet
     {header}

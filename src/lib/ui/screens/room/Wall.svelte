@@ -7,7 +7,7 @@
   import { describeQuorumCounts, quorumCountsOf } from '#ui/cluster/status/status-text.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { fileRemediesOf } from './file-remedies.ts';
-  import type { RoomActions, RoomView } from './room-view.ts';
+  import { shownMomentOf, type RoomActions, type RoomView } from './room-view.ts';
 
   /** The wall between lessons. Its caption is the headline that every screen of the room has. */
   interface Props extends Record<'notes' | 'foot' | 'children', Snippet> {
@@ -17,7 +17,7 @@
   const { view, actions, notes, foot, children }: Props = $props();
   const { header } = $derived(view);
   const timeTravel = getTimeTravel();
-  const picture = $derived(timeTravel().picture ?? view);
+  const picture = $derived(shownMomentOf(view, timeTravel()));
   const counts = $derived(quorumCountsOf(picture.seats, picture.header.quorum));
 </script>
 
@@ -30,11 +30,12 @@
   {#snippet caption()}
     <Headline
       {picture}
-      room={header}
+      room={picture.header}
       isWall
       onNewCluster={
         header.facilitator ? () => actions.changeCluster({ state: 'empty' }) : undefined
       }
+      onStartClocks={header.facilitator ? actions.startClocks : undefined}
       remediesFor={(blamed) => fileRemediesOf(view, blamed, actions, null)}
     />
   {/snippet}

@@ -8,7 +8,6 @@ import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { seatViewsOf, type Viewer } from '#runtime/cluster/seat-views.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
-import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
 import { RoomLies, type DockedLiar } from '#ui/cluster/lies/room-lies.ts';
 import { ClusterPresenter, type PresenterOptions } from '#ui/cluster/model/cluster-presenter.ts';
 import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
@@ -16,7 +15,7 @@ import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { describeOrders } from '#ui/cluster/model/events/order-texts.ts';
 import { storeViewOf } from '#ui/cluster/model/stage-picture.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
-import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
 import { PictureHistory } from './picture-history.ts';
 import { batchSummarySchema } from '#protocols/shared/contract/display/summary.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
@@ -91,19 +90,16 @@ export class LiveCluster {
     return seats.map((seat) => ({ ...seat, link: links.get(seat.id) ?? null }));
   }
 
-  /** The picture of `seats` without its header, which says more in a room, and the inspector's view of the lies. */
-  present(
-    seats: readonly SeatView[],
-    dock: DockedLiar,
-  ): Omit<StagePicture, 'header'> & { readonly forensics: ForensicsView | null } {
+  /** The moment of `seats`, without its header, which says more in a room, and without the counts. */
+  present(seats: readonly SeatView[], dock: DockedLiar): Omit<ShownMoment, 'header' | 'counts'> {
     const { presenter, lies } = this;
     if (presenter && lies) {
       const picture = presenter.picture(this.#session.id, seats, lies.own(dock));
-      return { ...picture, forensics: lies.forensics(seats) };
+      return { ...picture, forensics: lies.forensics(seats), steps: presenter.steps };
     }
     const store = storeViewOf(null, this.#viewer);
     const none = { flights: [], commands: [], convictions: [], lie: null, forensics: null };
-    return { ...none, seats, store, isForked: false };
+    return { ...none, seats, store, isForked: false, steps: null };
   }
 
   #advance(): void {
@@ -143,6 +139,8 @@ export class LiveCluster {
       platform.tabStorage,
       `synod-proposals/${id}/${epoch.genesis.epoch}`,
     );
+    if (this.presenter && this.presenter !== presenter)
+      this.history.keepChart(this.presenter.steps.chart);
     this.presenter = presenter;
     this.lies = new RoomLies(this.#session, presenter, this.#listener.onLoaded);
   }

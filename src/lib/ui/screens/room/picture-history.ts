@@ -3,6 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { MessageTotals } from '#runtime/host/message-tally.ts';
 import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 import type { UntrustedTextFilter } from '#ui/cluster/model/untrusted/text-filter.ts';
+import { pointsMax, type SpaceTimeChart } from '#ui/cluster/model/events/space-time-chart.ts';
 import type { HistoryMoment, StageHistory, StagePicture } from '#ui/cluster/time/stage-history.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
 
@@ -15,14 +16,11 @@ const steps = [
 /** Bounds memory by the total number of seats in all kept pictures, so a large room keeps fewer pictures. */
 export const seatPicturesMax = 10_000;
 
-/** The parts of a view that the history keeps. */
-export interface PictureHistoryInput extends StagePicture {
-  readonly events: StageHistory['events'];
-}
-
 export class PictureHistory {
   #run: StageHistory = { moments: [], events: [] };
   readonly #sharing = new ObjectInterner();
+  /** The diagrams of earlier epochs, newest first. */
+  #charts: readonly SpaceTimeChart[] = [];
   #filter: UntrustedTextFilter | null = null;
   /** What `#filter` has made of each moment. The filter itself would walk all hidden texts of the past in each redraw. */
   #filtered = new WeakMap<HistoryMoment, HistoryMoment>();
@@ -39,33 +37,37 @@ export class PictureHistory {
   }
 
   /** Returns the kept picture. Its unchanged parts are those of earlier pictures, so they need no filtering or drawing. */
-  keep<View extends PictureHistoryInput>(
-    view: View,
+  keep<Picture extends StagePicture>(
+    drawn: Picture,
     at: number,
     totals: MessageTotals,
-  ): Pick<View, keyof StagePicture> {
+    events: StageHistory['events'],
+  ): Picture {
     const sent = Object.values(totals).reduce((sum, count) => sum + count, 0);
-    const { header, seats, flights, commands, store, convictions, lie, isForked } = view;
-    const picture = this.#sharing.share({
-      header,
-      seats,
-      flights,
-      commands,
-      store,
-      convictions,
-      lie,
-      isForked,
-    });
+    const picture = this.#sharing.share(drawn);
+    const { seats } = picture;
     // A lobby has no cluster to look back at.
     if (seats.length === 0) return picture;
-    const moments = thinned([...this.#run.moments, { at, picture, sent }], at);
+    const earlier = this.#run.moments.filter((moment) => moment.at !== at);
+    const moments = thinned([...earlier, { at, picture, sent }], at);
     const most = Math.ceil(seatPicturesMax / Math.max(5, seats.length));
-    this.#run = { moments: moments.slice(-most), events: view.events };
+    this.#run = { moments: moments.slice(-most), events };
     return picture;
+  }
+
+  /** Keeps the diagram of an epoch that has ended. All of these together have as many points as one diagram. */
+  keepChart(ended: SpaceTimeChart): void {
+    let room = pointsMax;
+    this.#charts = [ended, ...this.#charts].filter((chart) => {
+      chart.keepNewest(Math.max(0, room));
+      room -= chart.points.length;
+      return chart.points.length > 0;
+    });
   }
 
   /** Takes what `member` reported about its replica out of all pictures. */
   forget(member: MemberId): void {
+    for (const chart of this.#charts) chart.clear(member);
     /** Where a picture shows the store of `member`, use the most recent store from another replica instead. */
     let store: StoreView = { entries: [], total: 0, holder: 'nobody' };
     const moments = this.#run.moments.map((moment) => {

@@ -3,7 +3,12 @@ import { isBuiltIn } from '#protocols/registry.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { RoomDeskCommand } from '#runtime/controls/actions.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
-import { deskViewSchema, type DeskCommand, type DeskView } from '#runtime/tab/desk-view.ts';
+import {
+  actsInPlainFreeze,
+  deskViewSchema,
+  type DeskCommand,
+  type DeskView,
+} from '#runtime/tab/desk-view.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import type { DeskPanelView } from '#ui/panels/desk/desk-panel-view.ts';
@@ -27,16 +32,17 @@ export function deskPanelViewInRoom(
   seats: readonly SeatView[],
 ): DeskPanelView | null {
   const { run, time, clockStop } = session;
-  const { mayStep } = session.desk;
+  const { mayStep, isPlainFreeze } = session.desk;
   const seat = seats.find(({ id }) => id === self);
   if (!run || !seat) return null;
   if (view && !taggedViews.has(view)) taggedViews.set(view, tagged(session, view, self));
   const desk = (view && taggedViews.get(view)) ?? null;
   return {
     self,
+    seats,
     voters: run.setting.voters,
     peers: seats.flatMap(({ id }) => (id === self ? [] : id)),
-    desk: desk && time === 'frozen' && !mayStep ? withoutInputActs(desk) : desk,
+    desk: desk && isPlainFreeze ? inPlainFreeze(desk) : desk,
     editBlocker: editBlockerOf(session, seat),
     mayStopClocks: clockStop.isAllowed,
     time,
@@ -48,23 +54,21 @@ export function deskPanelViewInRoom(
 /** The text of an incoming message is its sender's report, and a request names no writer but its sender. */
 function tagged({ moderation }: ScreenSession, view: DeskView, self: ReplicaId): DeskView {
   const tagger = new UntrustedTextTagger(moderation);
-  const { rows, digests } = deskViewSchema.entries;
+  const { rows, digests, deliveries } = deskViewSchema.entries;
   return {
-    ...tagger.data(deskViewSchema, { ...view, rows: [], digests: [] }, self),
+    ...tagger.data(deskViewSchema, { ...view, rows: [], digests: [], deliveries: [] }, self),
     rows: view.rows.map((row) => {
       const sender = (row.direction === 'in' && row.peers[0]) || self;
       return tagger.data(rows.item, row, sender, row.kind === 'requests' ? sender : null);
     }),
     digests: view.digests.map((known) => tagger.data(digests.item, known, known.from)),
+    deliveries: view.deliveries.map((one) => tagger.data(deliveries.item, one, one.to)),
   };
 }
 
-/** In a plain freeze, nothing may reach the replica. */
-const withoutInputActs = (desk: DeskView): DeskView => ({
+const inPlainFreeze = (desk: DeskView): DeskView => ({
   ...desk,
-  rows: desk.rows.map((row) =>
-    row.direction === 'in' ? { ...row, acts: row.acts.filter((act) => act === 'edit') } : row,
-  ),
+  rows: desk.rows.map((row) => ({ ...row, acts: actsInPlainFreeze(row) })),
 });
 
 function editBlockerOf({ run, roomConfig }: ScreenSession, { condition }: SeatView): string | null {

@@ -7,13 +7,13 @@ import type { DeskPanelActions, DeskPanelView } from '#ui/panels/desk/desk-panel
 import type { FaultAction, ReplicaControls } from '#runtime/controls/actions.ts';
 import type { SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
 import type { LinearizabilityView } from '#ui/cluster/measure/room-measurements.ts';
-import type { MessageCountsView } from '#ui/cluster/measure/message-meter.ts';
+import type { DockedLies } from '#ui/cluster/lies/forensics.ts';
 import type { TabHealth } from '#ui/cluster/measure/tab-health.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { RoomMoveActions } from '#ui/cluster/status/facilitation.ts';
-import type { SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
 import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
-import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
+import type { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import type { RoomFilesState } from '#runtime/room/files/room-files.ts';
 import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
 import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
@@ -25,8 +25,20 @@ import type { GuestView } from './guests/guest-view.ts';
 import type { SlowWriteView } from './slow-write.ts';
 import type { SuggestionView } from './suggestions/suggestion-tracker.ts';
 
+/** What a room's screen says about the cluster at one moment. *Look back* keeps these. */
+export interface RoomMoment extends ShownMoment {
+  readonly header: RoomHeader;
+  readonly dockedLies: DockedLies | null;
+  readonly vitals: TabHealth;
+}
+
+/** The moment that `timeTravel` shows, or else the present. */
+export const shownMomentOf = (view: RoomView, { picture }: TimeTravel): RoomMoment =>
+  // A room's history has only the moments of that room.
+  (picture as RoomMoment | null) ?? view;
+
 /** All data of a room's screen, published as a whole. */
-export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleSheetView {
+export interface RoomView extends RoomMoment, ControlsView, LobbyView, PeopleSheetView {
   readonly header: RoomHeader;
   /** The replica that has the dock; `null` if that is the person's own. */
   readonly docked: DockedReplica | null;
@@ -35,17 +47,14 @@ export interface RoomView extends StagePicture, ControlsView, LobbyView, PeopleS
   readonly slowWrite: SlowWriteView | null;
   /** The next thing to try in a demo; `null` in other rooms, and if nothing is left. */
   readonly suggestion: SuggestionView | null;
-  /** The space–time diagram; `null` before the first epoch. */
-  readonly steps: SpaceTimeView | null;
   /** Whether this screen gets only some of the other replicas' messages while its inspector is closed. */
   readonly isPastCoarse: boolean;
+  /** Whether the tab's record has moments from before this page was loaded. */
+  readonly hasEarlierRecord: boolean;
   /** The message desk of the replica that has the dock; `null` until `watchDesk` is called, and without a seat. */
   readonly desk: DeskPanelView | null;
   readonly split: RoomSplitView;
   readonly files: RoomFilesState;
-  readonly vitals: TabHealth;
-  /** The message counts for the inspector's panel *Measured*; `null` if the protocol defines none. */
-  readonly counts: MessageCountsView | null;
   readonly linearizability: LinearizabilityView;
   /** The possible transfers of a bot's seat to a member who joined late. Empty except for facilitators. */
   readonly seatTransfers: readonly SeatTransfer[];

@@ -10,19 +10,18 @@
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import Headline from '#ui/cluster/headline/Headline.svelte';
-  import LiesTab from '#ui/cluster/lies/LiesTab.svelte';
   import { setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import EventList from '#ui/cluster/stage/EventList.svelte';
   import Legend from '#ui/cluster/stage/legend/Legend.svelte';
   import Ring from '#ui/cluster/stage/ring/Ring.svelte';
-  import { firstTimeMatching, type PastStagePicture } from '#ui/cluster/time/stage-history.ts';
+  import {
+    firstTimeMatching,
+    type PastStagePicture,
+    type ShownMoment,
+  } from '#ui/cluster/time/stage-history.ts';
   import { setTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
-  import ClusterFacts from '#ui/panels/inspector/ClusterFacts.svelte';
+  import Details from '#ui/panels/inspector/Details.svelte';
   import { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
-  import LogTab from '#ui/panels/inspector/LogTab.svelte';
-  import ReplicaTab from '#ui/panels/inspector/ReplicaTab.svelte';
-  import StepsTab from '#ui/panels/inspector/StepsTab.svelte';
   import BarMenu from '#ui/panels/layout/BarMenu.svelte';
   import ClusterStatus from '#ui/panels/layout/ClusterStatus.svelte';
   import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
@@ -58,11 +57,8 @@
     timeTravel.close();
     source.close();
   });
-  const picture = $derived(timeTravel.picture as PastStagePicture);
-  const { header, seats } = $derived(picture);
-  setRoomProtocol(() => header.protocol);
-  const steps = $derived(run.steps.get(header.epoch) ?? null);
-  const fork = $derived(run.forks.get(header.epoch) ?? null);
+  const picture = $derived(timeTravel.picture as PastStagePicture & ShownMoment);
+  setRoomProtocol(() => picture.header.protocol);
 
   const inspector = new InspectorState();
   let layout = $state<RoomLayout>();
@@ -106,7 +102,7 @@
       <TopBar>
         <div class="what">
           <h1 class="ellipsis">A saved run</h1>
-          <ClusterStatus {picture} budget={null}>
+          <ClusterStatus moment={picture}>
             {#if source.code !== ''}<li translate="no">{source.code}</li>{/if}
             {#if saved.share !== null}
               <li><progress value={saved.share} aria-label="Reading the run"></progress></li>
@@ -140,25 +136,10 @@
       <Ring {picture} onOpen={(seat) => layout?.inspectSeat(seat)} />
     {/snippet}
     {#snippet details()}
-      {#if inspector.tab === 'Log'}
-        <LogTab {picture} />
-      {:else if inspector.tab === 'Events'}
-        {#each source.gaps as gap (gap)}
-          <p class="small soft"><Text value={gap} /></p>
-        {/each}
-        <EventList events={run.events} />
-      {:else if inspector.tab === 'Steps'}
-        <StepsTab {steps} {picture} findStep={source.findStep} />
-      {:else if inspector.tab === 'Replica'}
-        <ReplicaTab {inspector} {seats} quorum={header.quorum} />
-      {:else if inspector.tab === 'Lies'}
-        <LiesTab {picture} {fork} />
-      {:else}
-        <ClusterFacts {picture} />
-        <p class="small soft">
-          A saved run has no counts of messages. “Carry on from here” simulates it, and counts them.
-        </p>
-      {/if}
+      {#each inspector.tab === 'Events' ? source.gaps : [] as gap (gap)}
+        <p class="small soft"><Text value={gap} /></p>
+      {/each}
+      <Details {inspector} moment={picture} events={run.events} findStep={source.findStep} />
     {/snippet}
   </RoomLayout>
 {/if}
@@ -166,7 +147,7 @@
 {#if sheet === 'legend'}
   <Legend onClose={() => (sheet = null)} />
 {:else if sheet === 'picture'}
-  <PictureLoader {picture} {steps} tab={inspector.openTab} onClose={() => (sheet = null)} />
+  <PictureLoader moment={picture} tab={inspector.openTab} onClose={() => (sheet = null)} />
 {/if}
 
 <style>

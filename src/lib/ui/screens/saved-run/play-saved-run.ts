@@ -4,7 +4,8 @@ import { recordOfRecordings } from '#runtime/replay/migration.ts';
 import { readRecord, readRunHeader } from '#runtime/replay/read-run.ts';
 import type { ReplayedRun } from '#runtime/replay/replay.ts';
 import { hasRecord } from '#runtime/room/recording/saved-run-format.ts';
-import { PlaybackBuilder, type RunPlayback } from './playback-builder.ts';
+import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
+import { PlaybackBuilder } from './playback-builder.ts';
 
 /**
  * @param replayed the replay of `file`. Only a file without a record needs it
@@ -14,8 +15,8 @@ import { PlaybackBuilder, type RunPlayback } from './playback-builder.ts';
 export async function playSavedRun(
   file: Bytes,
   replayed: ReplayedRun | null,
-  done: (share: number, soFar: () => RunPlayback) => Promise<void> | void,
-): Promise<RunPlayback> {
+  done: (share: number, soFar: () => StageHistory) => Promise<void> | void,
+): Promise<StageHistory> {
   const header = readRunHeader(file);
   const old = hasRecord(header) ? null : replayed;
   const names = old?.incarnations.map(({ head }) => [head.member, head.name] as const) ?? [];

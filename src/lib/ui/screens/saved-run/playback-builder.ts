@@ -7,25 +7,18 @@ import type { RecordedEvent } from '#runtime/cluster/record-format.ts';
 import { seatViewsOf } from '#runtime/cluster/seat-views.ts';
 import { namedRosterOf } from '#runtime/room/epoch/genesis.ts';
 import { unknownName } from '#runtime/room/moderation/name-table.ts';
-import type { SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
+import { hasRecord, type SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
+import { watcherForensicsOf } from '#ui/cluster/lies/forensics.ts';
+import { RoomMeasurements } from '#ui/cluster/measure/room-measurements.ts';
 import { ClusterPresenter, type PresenterOptions } from '#ui/cluster/model/cluster-presenter.ts';
 import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
-import { forkViewOf, type ForkView } from '#ui/cluster/model/events/evidence-views.ts';
-import type { SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
-import type { HistoryMoment, StageHistory } from '#ui/cluster/time/stage-history.ts';
+import type { HistoryMoment, ShownMoment, StageHistory } from '#ui/cluster/time/stage-history.ts';
 import { AnonymousEvidence } from './anonymous-evidence.ts';
 import { PlaybackEvidence } from './playback-evidence.ts';
-
-export interface RunPlayback extends StageHistory {
-  /** The space–time diagram of each epoch. */
-  readonly steps: ReadonlyMap<number, SpaceTimeView>;
-  /** The proven fork of each epoch, or `null` if the epoch has none. */
-  readonly forks: ReadonlyMap<number, ForkView | null>;
-}
 
 /** The most pictures that are kept. At this limit, every second one is dropped. */
 const momentsMax = 12_000;
@@ -47,7 +40,7 @@ export class PlaybackBuilder {
   readonly #lacksProofs: boolean;
   readonly #options: PresenterOptions;
   readonly #sharing = new ObjectInterner();
-  readonly #epochs = new Map<number, ClusterPresenter>();
+  readonly #measurements = new RoomMeasurements();
   #presenter: ClusterPresenter | null = null;
   #evidence: PlaybackEvidence | AnonymousEvidence | null = null;
   #moments: HistoryMoment[] = [];
@@ -55,9 +48,10 @@ export class PlaybackBuilder {
   #hasNews = false;
   #apartMs = 0;
 
-  constructor({ names, gaps, anonymous, omitted }: SavedRunHeader) {
+  constructor(header: SavedRunHeader) {
+    const { names, gaps, anonymous, omitted } = header;
     this.#isAnonymous = anonymous;
-    this.#lacksProofs = omitted.includes('proofs');
+    this.#lacksProofs = omitted.includes('proofs') || (anonymous && !hasRecord(header));
     this.#names = new Map(names);
     this.#gaps = new Set(gaps.map(([, to]) => to));
     this.#options = {
@@ -79,7 +73,7 @@ export class PlaybackBuilder {
       for (const { id, name } of namedRosterOf(event.genesis))
         if (!this.#names.has(id)) this.#names.set(id, name);
       this.#presenter = ClusterPresenter.after(this.#presenter, event, this.#options);
-      this.#epochs.set(event.genesis.epoch, this.#presenter);
+      this.#measurements.begin({ ...event.genesis, timing: event.timing });
       const Evidence = this.#isAnonymous ? AnonymousEvidence : PlaybackEvidence;
       this.#evidence = new Evidence(event.genesis, this.#options.name);
     }
@@ -93,20 +87,13 @@ export class PlaybackBuilder {
   }
 
   /** The run so far. */
-  run(): RunPlayback {
+  run(): StageHistory {
     for (const name of this.#names.values()) addVerbatimName(name);
-    const epochs = [...this.#epochs];
-    const forks = epochs.map(([epoch, { state, reports }]) => {
-      const context = { genesis: state.genesis, self: null, name: this.#options.name };
-      return [epoch, state.fork && forkViewOf(state.fork, context, reports)] as const;
-    });
     return {
       moments: [...this.#moments],
       events: this.#options.eventLog.lines,
       isExact: true,
       zeroAt: this.#zeroAt ?? 0,
-      steps: new Map(epochs.map(([epoch, { steps }]) => [epoch, steps])),
-      forks: new Map(forks),
     };
   }
 
@@ -141,12 +128,17 @@ export class PlaybackBuilder {
     const presenter = this.#presenter;
     if (!presenter) return;
     presenter.advance();
-    const { state } = presenter;
-    const seats = seatViewsOf(state, { self: null, name: this.#options.name }, this.#now);
-    const drawn = presenter.picture(null, seats);
-    const picture = this.#sharing.share(
-      this.#lacksProofs ? { ...drawn, lacksProofs: true } : drawn,
-    );
+    const { state, reports, steps } = presenter;
+    const viewer = { self: null, name: this.#options.name };
+    const counts = this.#measurements.countsIn(state, this.#now);
+    const picture = this.#sharing.share<ShownMoment>({
+      ...presenter.picture(null, seatViewsOf(state, viewer, this.#now)),
+      ...(this.#lacksProofs && { lacksProofs: true }),
+      forensics: watcherForensicsOf({ ...viewer, cluster: state, reports }),
+      // A record leaves out the counts of a leader's change.
+      counts: counts && { ...counts, leaderChanges: null },
+      steps,
+    });
     const sent = Object.values(messagesSentIn(state)).reduce((sum, count) => sum + count, 0);
     if (this.#moments.at(-1)?.at === this.#now) this.#moments.pop();
     this.#moments.push({ at: this.#now, picture, sent });

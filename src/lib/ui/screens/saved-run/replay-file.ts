@@ -18,7 +18,7 @@ import {
 } from '#runtime/room/recording/saved-run-format.ts';
 import { setupFromSavedRun } from './continue-run.ts';
 import { playSavedRun } from './play-saved-run.ts';
-import type { RunPlayback } from './playback-builder.ts';
+import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
 import { SavedRoom, type SavedRoomSource } from './saved-room.svelte.ts';
 
 /** Progress reporting and cancellation for a long task. */
@@ -76,14 +76,14 @@ export class RunFile {
     let room: SavedRoom | null = null;
     signal.addEventListener('abort', () => room ?? work.abort());
     return new Promise((resolve, reject) => {
-      const publish = (run: RunPlayback): SavedRoom => {
+      const publish = (run: StageHistory): SavedRoom => {
         room ??= new SavedRoom(this.#sourceUntil(work), run);
         room.run = run;
         resolve(room);
         return room;
       };
       let shownShare = 0;
-      const done = async (share: number, soFar: () => RunPlayback): Promise<void> => {
+      const done = async (share: number, soFar: () => StageHistory): Promise<void> => {
         if (!(await pause())) return;
         if (room) room.share = share;
         else onProgress(share);

@@ -1,7 +1,7 @@
 /** A saved run on a stage. Its first pictures show while the later ones are still being built. */
 import type { RecordedStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
 import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
-import type { RunPlayback } from './playback-builder.ts';
+import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
 
 /** What a player needs of its file, besides the pictures. */
 export interface SavedRoomSource {
@@ -17,14 +17,14 @@ export interface SavedRoomSource {
 }
 
 export class SavedRoom {
-  run: RunPlayback;
+  run: StageHistory;
   /** How much of the file has been drawn, from 0 to 1; `null` once that has ended. */
   share = $state<number | null>(0);
   /** Why the rest of the file cannot be shown; empty if it can. */
   problem = $state('');
   readonly source: SavedRoomSource;
 
-  constructor(source: SavedRoomSource, run: RunPlayback) {
+  constructor(source: SavedRoomSource, run: StageHistory) {
     this.source = source;
     this.run = $state.raw(run);
   }

@@ -47,10 +47,14 @@ function open(cluster, machine, { id }) {
     signing: (changes) =>
       signingText(previewOf(opened, draftOf(changes), editor), protocol, nameOf),
     send: (draft) => sendCommandsOf(draft, row()).forEach(act),
-    reactions: ({ moderate = (_, data) => data, preparedAfter = null } = {}) =>
-      reactionsTo(row(), desk(), { protocol, nameOf, moderate }, preparedAfter).map(
-        ({ to, verdict, version, text, rule }) =>
-          [to.map(nameOf).sort().join(), verdict, version.text, text, rule ?? ''].join(' | '),
+    reactions: ({ moderate = (_, data) => data, preparedAfter = null, seats = [] } = {}) =>
+      reactionsTo(
+        row(),
+        desk(),
+        { protocol, nameOf, moderate, self: editor.self, seats },
+        preparedAfter,
+      ).map(({ to, verdict, version, text, rule }) =>
+        [to.map(nameOf).sort().join(), verdict, version.text, text, rule ?? ''].join(' | '),
       ),
   };
 }

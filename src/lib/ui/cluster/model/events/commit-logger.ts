@@ -10,11 +10,12 @@ import {
 } from '#runtime/room/corroboration.ts';
 import { markCommandVerbatim } from '../untrusted/mark-verbatim.ts';
 import type { ConsistentCut } from '#runtime/cluster/causal-order.ts';
+import type { StepBatch } from '#runtime/cluster/cluster-events.ts';
 import type { EventLog } from './event-log.ts';
 
 /** Up to this many new commits get a line each. If there are more, or some are missing, one line counts them. */
 const commitsListedMax = 3;
-/** How long a line that counts commits is updated in place, in ms. */
+/** How long a line that counts commits is replaced by one with a higher count, in ms. */
 const burstMs = 3_000;
 /** How long the line for a commit waits for enough seats to report the same command, in ms. */
 const commandMsMax = 1_000;
@@ -65,10 +66,8 @@ export class CommitLogger {
         });
       }
     }
-    for (const { update } of terms.countsCommands ? updates : []) {
-      if (update.type === 'steps' && update.batch.summary)
-        this.#reach(update.from, update.batch.summary.commitIndex);
-    }
+    for (const { update } of updates)
+      if (update.type === 'steps') this.#reach(update.from, executedUpTo(update.batch, terms));
     const seats = [...this.#seats.values()];
     const upTo = highestCorroboratedNumber(seats, (seat) => seat.upTo) ?? 0;
     if (upTo <= this.loggedUpTo || !this.#logCommits(upTo, terms)) return;
@@ -96,8 +95,12 @@ export class CommitLogger {
     const now = this.#eventLog.now();
     const many = (from: number): string => terms.executedText(upTo - from + 1, upTo);
     const burst = this.#burst;
-    if (now - burst.since < burstMs && this.#eventLog.replaceNewest(burst.id, many(burst.first)))
+    const isInBurst = now - burst.since < burstMs;
+    const id = isInBurst ? this.#eventLog.replaceNewest(burst.id, many(burst.first)) : null;
+    if (id !== null) {
+      this.#burst = { ...burst, id };
       return true;
+    }
     const count = upTo - first + 1;
     const length = count > commitsListedMax ? 0 : count;
     const claims = Array.from({ length }, (_, i) => this.#claimsOn(first + i));
@@ -122,6 +125,12 @@ export class CommitLogger {
     const claims = [...this.#seats.values()].flatMap(({ applied }) => applied.get(index) ?? []);
     return claims.sort((one, other) => one.at - other.at);
   }
+}
+
+/** The index of the last command that a replica has executed, also if its batch has only a sample of its steps. */
+function executedUpTo({ summary, digests = [] }: StepBatch, { countsCommands }: Terms): number {
+  if (countsCommands) return summary?.commitIndex ?? 0;
+  return digests.findLast(([kind]) => kind === 'command')?.[1] ?? 0;
 }
 
 /** The first claim that brings enough seats into agreement on one command; `undefined` if there is none. */

@@ -16,12 +16,26 @@ export interface EventLogLine extends Partial<Pick<EventSentence, 'rationale' | 
   readonly reportedBy?: MemberId | null;
   readonly text: string;
   readonly tone: Tone;
+  /** What a line that counts has said before its `moment`, oldest first. */
+  readonly earlier?: readonly Pick<EventLogLine, 'at' | 'moment' | 'text'>[];
 }
+
+/** The lines as they stood at `time`. */
+export const linesShownAt = (lines: readonly EventLogLine[], time: number): EventLogLine[] =>
+  lines.flatMap((line) => {
+    if (line.moment <= time) return line;
+    const version = line.earlier?.findLast(({ moment }) => moment <= time);
+    return version ? { ...line, ...version } : [];
+  });
 
 /** Lines kept: enough for half an hour of a busy room. */
 const linesMax = 2_000;
 /** An event older than this when it is logged, in ms, counts as late. Traces are buffered for a second at most. */
 const lateMs = 2_000;
+
+/** The position on the time bar of something that happened at `at`, and that the screen showed at `shownAt`. */
+export const timeBarMomentOf = ({ at, shownAt }: Record<'at' | 'shownAt', number>): number =>
+  shownAt - at < lateMs ? shownAt : at;
 
 /** Whether older lines may have been dropped. */
 export const isEventLogFull = (lines: readonly EventLogLine[]): boolean =>
@@ -54,21 +68,22 @@ export class EventLog {
    * tab sees itself.
    */
   add(
-    content: string | Pick<EventLogLine, 'text' | 'rationale' | 'grouping' | 'reportedBy'>,
+    content:
+      | string
+      | Pick<EventLogLine, 'text' | 'rationale' | 'grouping' | 'reportedBy' | 'earlier'>,
     tone: EventLogLine['tone'],
     about: readonly ReplicaId[],
     at = this.now(),
   ): number {
-    const now = this.now();
     const place = this.#times.findLastIndex((time) => time <= at) + 1;
     const wallClock = Math.round(wallClockOf({ zeroAt: this.#zeroAt() }, at));
     // Clamp the timestamp between its neighbours, so that the list stays sorted even if the device's clock jumps.
     const before = this.#lines[place - 1]?.at ?? 0;
     const after = this.#lines[place]?.at ?? Infinity;
-    const shownAt = Math.min(after, Math.max(before, wallClock));
-    const moment = now - at < lateMs ? now : at;
+    const timestamp = Math.min(after, Math.max(before, wallClock));
+    const moment = timeBarMomentOf({ at, shownAt: this.now() });
     const fields = typeof content === 'string' ? { text: content } : content;
-    const line = { id: this.#nextId++, at: shownAt, moment, about, tone, ...fields };
+    const line = { id: this.#nextId++, at: timestamp, moment, about, tone, ...fields };
     this.#lines = this.#lines.toSpliced(place, 0, line);
     this.#times = this.#times.toSpliced(place, 0, at);
     if (this.#lines.length > linesMax) this.#dropOne(line);
@@ -96,12 +111,14 @@ export class EventLog {
     this.#lines = this.#lines.filter(({ reportedBy }) => reportedBy !== member);
   }
 
-  /** Replaces the text of the newest line; `false` if `id` is no longer the newest. */
-  replaceNewest(id: number, text: string): boolean {
-    const newest = this.#lines.at(-1);
-    if (newest?.id !== id) return false;
-    this.#lines = [...this.#lines.slice(0, -1), { ...newest, text }];
-    return true;
+  /** Replaces the newest line by one with `text`, and returns its id; `null` if the newest is not `id`. */
+  replaceNewest(id: number, text: string): number | null {
+    const old = this.#lines.at(-1);
+    if (old?.id !== id) return null;
+    this.#lines = this.#lines.slice(0, -1);
+    this.#times = this.#times.slice(0, -1);
+    const earlier = [...(old.earlier ?? []), { at: old.at, moment: old.moment, text: old.text }];
+    return this.add({ text, earlier }, old.tone, old.about);
   }
 }
 

@@ -13,7 +13,7 @@ import type { ConsistentCut, TracedStep } from '#runtime/cluster/causal-order.ts
 import { messagesSentBy, MessageMatcher, type SentMessage } from './message-matcher.ts';
 
 /** The default for the maximum number of points in the diagram. */
-const pointsMax = 20_000;
+export const pointsMax = 20_000;
 /**
  * The memory quota of a remote replica's column, in characters of events, and the minimum cost of one point. With it, a
  * forged trace can neither exhaust the memory nor evict the points of other replicas.
@@ -31,6 +31,8 @@ export interface SpaceTimePoint {
   /** The row in the diagram, from 0. It never decreases as `id` grows. Points in one row are concurrent. */
   readonly row: number;
   readonly at: number;
+  /** When the screen got it. It never decreases as `id` grows. */
+  readonly shownAt: number;
   /** The replica's term or view after this step. */
   readonly era: number | null;
   /** How many times the replica had started when it took this step. */
@@ -76,6 +78,7 @@ interface Column {
 
 export class SpaceTimeChart {
   readonly #isNotable: IsNotableStep;
+  readonly #now: () => number;
   readonly #pointsMax: number;
   readonly #matcher = new MessageMatcher();
   readonly #columns = new Map<ReplicaId, Column>();
@@ -86,8 +89,9 @@ export class SpaceTimeChart {
   #routine = { messages: 0, from: 0, to: 0 };
 
   /** @param isNotable whether a step has a sentence in the list of events: such steps are always drawn */
-  constructor(isNotable: IsNotableStep, max = pointsMax) {
+  constructor(isNotable: IsNotableStep, now: () => number, max = pointsMax) {
     this.#isNotable = isNotable;
+    this.#now = now;
     this.#pointsMax = max;
   }
 
@@ -118,7 +122,7 @@ export class SpaceTimeChart {
         this.#column(update.from).era = update.batch.summary.term;
       if (update.type === 'machine') this.become(update.from, update.report.condition, heardAt);
     }
-    this.#forget();
+    if (this.#points.length > this.#pointsMax) this.keepNewest(Math.ceil(this.#pointsMax / 2));
   }
 
   #add({ from: seat, incarnation, event }: TracedStep): void {
@@ -173,7 +177,7 @@ export class SpaceTimeChart {
     const { knows, era, condition } = column;
     const after = Math.max(column.points.at(-1)?.row ?? -1, about.cause?.row ?? -1) + 1;
     const row = Math.max(after, this.#points.at(-1)?.row ?? 0, (this.#folds.at(-1)?.row ?? -1) + 1);
-    const point = { ...about, seat, row, era, condition, knows };
+    const point = { ...about, shownAt: this.#now(), seat, row, era, condition, knows };
     column.points.push(point);
     this.#points.push(point);
     return point;
@@ -215,10 +219,10 @@ export class SpaceTimeChart {
     this.#columns.delete(seat);
   }
 
-  /** Drops the older half once there are too many points. */
-  #forget(): void {
-    if (this.#points.length <= this.#pointsMax) return;
-    const first = this.#points.at(-Math.ceil(this.#pointsMax / 2))?.row ?? 0;
+  /** Drops all rows but those of the newest `count` points. */
+  keepNewest(count: number): void {
+    if (count >= this.#points.length) return;
+    const first = this.#points[this.#points.length - count]?.row ?? Infinity;
     this.#keep(({ row }) => row >= first);
     this.#folds = this.#folds.filter(({ row }) => row >= first);
   }
@@ -280,4 +284,16 @@ const laterEra = (era: number | null, { term }: MessageSummary): number | null =
 export interface SpaceTimeView {
   readonly chart: Pick<SpaceTimeChart, 'points' | 'folds' | 'of'>;
   readonly end: number;
+}
+
+/** The diagram as the screen had it at `time`. */
+export function stepsShownAt(steps: SpaceTimeView, time: number): SpaceTimeView {
+  const { chart } = steps;
+  if ((chart.points.at(-1)?.shownAt ?? time) <= time) return steps;
+  const until = (points: readonly SpaceTimePoint[]): readonly SpaceTimePoint[] =>
+    points.slice(0, points.findLastIndex(({ shownAt }) => shownAt <= time) + 1);
+  const points = until(chart.points);
+  const end = (points.at(-1)?.row ?? -1) + 1;
+  const folds = chart.folds.filter(({ row }) => row < end);
+  return { chart: { points, folds, of: (seat) => until(chart.of(seat)) }, end };
 }

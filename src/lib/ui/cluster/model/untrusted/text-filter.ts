@@ -15,7 +15,7 @@ import {
   HiddenTextSearch,
   searchedCharactersMax,
 } from '#runtime/room/moderation/hidden-text-search.ts';
-import { mapParts } from '#ui/base/kit/map-parts.ts';
+import { isPlainData, mapParts } from '#ui/base/kit/map-parts.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
 import { isProtocolWord } from './protocol-words.ts';
 import {
@@ -82,8 +82,7 @@ class Filter {
 
   readonly #any = (value: unknown): unknown => {
     if (typeof value === 'string') return this.#string(value);
-    if (typeof value !== 'object' || value === null) return value;
-    if (!Array.isArray(value) && Object.getPrototypeOf(value) !== Object.prototype) return value;
+    if (typeof value !== 'object' || value === null || !isPlainData(value)) return value;
     const known = this.#objects.get(value);
     if (known) return known;
     const hiddenBefore = this.#hiddenCount;

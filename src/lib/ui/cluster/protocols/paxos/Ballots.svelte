@@ -6,10 +6,10 @@
   import { currentSlotOf, reportedSlotsOf, ballotGridOf } from './ballot-grid.ts';
 
   /** A global view of one slot: what each acceptor has promised and accepted, and who has learned the result. */
-  const { seats, time, isSaved, Explained }: ProtocolDetailProps = $props();
+  const { seats, wantedSlot, time, isSaved, Explained }: ProtocolDetailProps = $props();
 
   /** The slot that the user has selected; `null` follows the current slot. */
-  let pinned = $state<number | null>(null);
+  let pinned = $derived(wantedSlot ?? null);
   const slots = $derived(reportedSlotsOf(seats));
   const current = $derived(currentSlotOf(seats));
   const slot = $derived(pinned !== null && slots.includes(pinned) ? pinned : current);

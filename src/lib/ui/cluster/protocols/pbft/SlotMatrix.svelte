@@ -10,13 +10,13 @@
   import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
 
   /** One slot as one replica sees it: who voted, which votes count, and how many are missing. */
-  const { seats, isSaved, Explained }: ProtocolDetailProps = $props();
+  const { seats, wantedSlot, isSaved, Explained }: ProtocolDetailProps = $props();
 
   const marks = ['none', 'early', 'counted', 'late', 'conflicting'] as const;
 
   let chosenObserver = $state<string | null>(null);
   /** The slot that the user has selected; `null` follows the first unexecuted slot, or else the newest. */
-  let pinned = $state<number | null>(null);
+  let pinned = $derived(wantedSlot ?? null);
 
   const observers = $derived(seats.filter(({ summary }) => summary && detailOf(summary)));
   const observer = $derived(

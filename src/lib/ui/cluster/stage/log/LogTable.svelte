@@ -2,7 +2,7 @@
   import type { Attachment } from 'svelte/attachments';
   import { on } from 'svelte/events';
   import type { RemovedLogEntries } from '#ui/cluster/time/stage-history.ts';
-  import type { SeatView } from '#runtime/cluster/seat-view.ts';
+  import { committedIndexOf, type SeatView } from '#runtime/cluster/seat-view.ts';
   import { logColumns } from './columns.ts';
   import LogCommand from './LogCommand.svelte';
   import LogEntry from './LogEntry.svelte';
@@ -91,7 +91,10 @@
             {#each seats as seat, i (seat.id)}
               {const cell = $derived(row.cells[i] ?? ({ kind: 'none' } as const))}
               <td
-                class={{ frontier: seat.summary?.commitIndex === row.index, stale: seat.stale }}
+                class={{
+                  frontier: committedIndexOf(seat.summary) === row.index,
+                  stale: seat.stale,
+                }}
                 title={describeLogCell(seat, row.index, cell, terms)}
               >
                 <LogEntry

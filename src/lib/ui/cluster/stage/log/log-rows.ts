@@ -9,7 +9,7 @@ import {
   type ValueLabelOptions,
 } from '#ui/cluster/model/value-labels.ts';
 import { highestPlausibleNumber, isCorroborated } from '#runtime/room/corroboration.ts';
-import { isReplicaDown, type SeatView } from '#runtime/cluster/seat-view.ts';
+import { committedIndexOf, isReplicaDown, type SeatView } from '#runtime/cluster/seat-view.ts';
 
 export type LogCell =
   | {
@@ -60,7 +60,7 @@ export function logRowAt(seats: readonly SeatView[], index: number): LogRow {
   const { versions, versionOf } = versionsAmong(distinct);
   const cells = seats.map((seat, i): LogCell => {
     if (!holds(seat, index)) return none;
-    const committed = index <= (seat.summary?.commitIndex ?? 0);
+    const committed = index <= committedIndexOf(seat.summary);
     const entry = held[i];
     if (!entry) return { kind: 'older', committed };
     return { kind: 'entry', entry, committed, version: versionOf(entry) };

@@ -19,6 +19,7 @@ import { batchText, noCommandLabel } from '#ui/cluster/model/batch-text.ts';
 import { instanceRows, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
 import { describeFace } from '#ui/cluster/model/faces.ts';
 import {
+  committedIndexOf,
   hasNoNews,
   isReplicaDown,
   isSeatAlive,
@@ -256,7 +257,7 @@ const isProposed = ({ kind, batch }: EntrySummary): boolean =>
   kind !== 'command' || batch.command !== undefined || batch.label !== undefined;
 
 const hasCommitted = ({ summary, condition }: SeatView, index: number): boolean =>
-  condition !== 'wiped' && index <= (summary?.commitIndex ?? 0);
+  condition !== 'wiped' && index <= committedIndexOf(summary);
 
 function entryAt({ summary, condition }: SeatView, index: number): EntrySummary | undefined {
   if (condition === 'wiped' || !summary || index > summary.lastIndex) return undefined;

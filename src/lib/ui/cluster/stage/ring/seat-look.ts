@@ -167,8 +167,7 @@ export function replicaLookOf(seat: SeatView, context: LookContext): ReplicaLook
   const symbol = conditionSymbolOf(seat);
   // A symbol never replaces a face, which a crash does not change, or initials, which alone identify the replica.
   const isSymbolInside = isDown && initials === undefined && !face;
-  const trouble =
-    seat.heardLaterMs > 0 ? 'late' : deviceFaults(seat).length > 0 ? 'warning' : undefined;
+  const trouble = deviceFaults(seat).length > 0 ? 'warning' : undefined;
   return {
     ...(screen.instances ? eraInsideOf(seat, context) : faceInsideOf(seat, context)),
     role: isLeading(seat) ? 'leader' : isCandidate ? 'candidate' : undefined,

@@ -9,6 +9,8 @@
     readonly row: RowView;
     /** What the key signs. */
     readonly remark: string;
+    /** What the last act on this message has done. */
+    readonly done: string;
     /** Why the edit or the last act fails; empty if neither does. */
     readonly error: string;
     /** The button that sends the ticked versions; `null` if the message has no receivers to tick. */
@@ -19,7 +21,8 @@
     readonly onSend: () => void;
     readonly onPrepare: () => void;
   }
-  const { view, row, remark, error, send, mayPrepare, onAct, onSend, onPrepare }: Props = $props();
+  const { view, row, remark, done, error, send, mayPrepare, onAct, onSend, onPrepare }: Props =
+    $props();
 
   const labels = {
     drop: 'Drop',
@@ -29,22 +32,25 @@
     deliver: 'Deliver',
   } as const;
 
-  const isHeldHere = $derived(row.heldFor.length > 0);
-  const isWaiting = $derived(!isHeldHere && (row.state === 'waiting' || row.state === 'held'));
   /** The ticked receivers decide where a held outgoing message goes. */
-  const isSentByTicks = $derived(send !== null && isHeldHere && row.direction === 'out');
+  const isSentByTicks = $derived(
+    send !== null && row.heldFor.length > 0 && row.direction === 'out',
+  );
   const acts = $derived(
     (Object.keys(labels) as (keyof typeof labels)[]).filter(
       (act) =>
-        row.acts.includes(act) &&
-        (view.mayStep || !isWaiting) &&
-        !(isSentByTicks && (act === 'deliver' || act === 'repeat')),
+        row.acts.includes(act) && !(isSentByTicks && (act === 'deliver' || act === 'repeat')),
     ),
   );
 </script>
 
 <footer class="stack tight small">
-  <p class={{ 'tone-fail': error, soft: !error }} role="status"><Text value={error || remark} /></p>
+  <p class={{ 'tone-fail': error, soft: !error }} role="status">
+    {#if !error}
+      <strong><Text value={done} /></strong>
+    {/if}
+    <Text value={error || remark} />
+  </p>
   {#if mayPrepare && !view.mayStopClocks}
     <p>
       The clocks run here, so this edit may come too late. The next message can leave with it at
@@ -89,6 +95,10 @@
     margin: calc(-1 * var(--s1)) calc(-1 * var(--s3));
     padding: var(--s1) var(--s3);
     background: var(--raised);
+  }
+
+  strong {
+    color: var(--ink);
   }
 
   button {

@@ -22,10 +22,11 @@
   const room = getRoomProtocol();
 
   const way = $derived.by(() => {
-    const { state, direction, heldFor, peers } = row;
+    const { state, direction, heldFor, droppedFor, peers } = row;
     const names = (ids: readonly ReplicaId[]) =>
       ids.length > 1 && ids.length === peerCount ? 'all' : formatShortList(ids.map(nameOf));
     if (direction === 'out' && heldFor.length > 0) return `held for ${names(heldFor)}`;
+    if (direction === 'out' && state === 'dropped') return `dropped for ${names(droppedFor)}`;
     const route = `${direction === 'in' ? 'from' : 'to'} ${names(peers)}`;
     return state === 'passed' ? route : `${state}, ${route}`;
   });

@@ -14,13 +14,14 @@
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { DeskPanelActions, DeskPanelView } from '../desk-panel-view.ts';
+  import { lastActText } from '../desk-text.ts';
   import MessageActs from './MessageActs.svelte';
   import MessageFields from './MessageFields.svelte';
   import MessageHead from './MessageHead.svelte';
   import Reactions from './Reactions.svelte';
   import ReceiverGrid from './ReceiverGrid.svelte';
   import {
-    emptyDraft,
+    type Draft,
     prepareCommandOf,
     previewOf,
     tickedReceiversOf,
@@ -38,9 +39,11 @@
     /** Another row needs another instance of this component. */
     readonly row: RowView;
     readonly actions: DeskPanelActions;
+    /** What the person has typed and ticked. It outlasts this component. */
+    draft: Draft;
     readonly onBack: () => void;
   }
-  const { view, row, actions, onBack }: Props = $props();
+  let { view, row, actions, draft = $bindable(), onBack }: Props = $props();
   const room = getRoomProtocol();
   const people = getPeopleDirectory();
   const convictions = getConvictions();
@@ -71,7 +74,6 @@
     moderate: (schema, data) => actions.moderate(schema, data, sender),
   });
 
-  let draft = $state.raw(emptyDraft);
   let showsAll = $state(false);
   let reactionsHeight = $state(0);
   let end: HTMLElement | undefined = $state();
@@ -101,7 +103,7 @@
       ? reactionsTo(
           row,
           desk,
-          { moderate: actions.moderate, protocol, nameOf: people.nameOf },
+          { ...view, moderate: actions.moderate, protocol, nameOf: people.nameOf },
           draft.preparedAfter,
         )
       : [],
@@ -197,6 +199,7 @@
     {view}
     {row}
     {remark}
+    done={desk ? lastActText(desk, row, nameOf) : ''}
     error={preview?.error || (desk?.problem ?? '')}
     send={candidates.length > 0 ? { label: sendLabel, isReady: commands.length > 0 } : null}
     mayPrepare={direction === 'out' && receivers.edited.length > 0 && !preview?.error}

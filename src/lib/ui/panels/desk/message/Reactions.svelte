@@ -21,7 +21,7 @@
     accepted: { label: 'Accepted', tone: 'tone-ok' },
     refused: { label: 'Refused', tone: 'tone-fail' },
     unchanged: { label: 'Nothing changed by', tone: '' },
-    unknown: { label: 'No answer yet to', tone: 'tone-unknown' },
+    unknown: { label: 'No answer to', tone: 'tone-unknown' },
   } as const;
 </script>
 

@@ -2,16 +2,18 @@
 import type { AnyOutline } from '#protocols/registry.ts';
 import type { Rationale } from '#protocols/shared/contract/display/events.ts';
 import { messageSummarySchema } from '#protocols/shared/contract/display/summary.ts';
-import { joinNames } from '#protocols/shared/contract/display/words.ts';
+import { joinNames, sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { isReplicaDown } from '#runtime/cluster/seat-view.ts';
 import type { InputRefusal } from '#runtime/host/receipts.ts';
 import type { DeskView, RowView } from '#runtime/tab/desk-view.ts';
 import { withoutRuleIds } from '#ui/base/kit/text/rule-ids.ts';
 import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
+import { unreachedFrom } from '#ui/cluster/lies/told-lies.ts';
 import { capitalized } from '#ui/base/kit/text/names.ts';
 import { batchLabelOf } from '#ui/cluster/message/message-text.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
-import type { DeskPanelActions } from '../desk-panel-view.ts';
+import type { DeskPanelActions, DeskPanelView } from '../desk-panel-view.ts';
 
 type Delivery = DeskView['deliveries'][number];
 type MessageReceipt = NonNullable<Delivery['receipt']>;
@@ -31,7 +33,8 @@ export interface Reaction extends Outcome {
   readonly version: Omit<LieVersion, 'to'>;
 }
 
-export interface ReactionContext extends Pick<DeskPanelActions, 'moderate'> {
+export interface ReactionContext
+  extends Pick<DeskPanelActions, 'moderate'>, Pick<DeskPanelView, 'self' | 'seats'> {
   readonly protocol: Pick<AnyOutline, 'events' | 'terms'>;
   readonly nameOf: (id: ReplicaId) => string;
 }
@@ -105,7 +108,7 @@ function outcomeOf(
   context: ReactionContext,
 ): Outcome {
   const noReason = { rule: null, rationale: null };
-  if (!receipt) return { verdict: 'unknown', text: '', ...noReason };
+  if (!receipt) return { verdict: 'unknown', text: silenceText(who, context), ...noReason };
   if (receipt.refusal) return { verdict: 'refused', ...inputRefusals[receipt.refusal] };
   const { protocol, moderate } = context;
   const { events, terms } = protocol;
@@ -131,15 +134,24 @@ function outcomeOf(
   return { verdict: 'refused', text, ...events.explain(refusal.note) };
 }
 
+/** Says why `receiver` cannot answer now; empty if it can, as far as this screen knows. */
+function silenceText(receiver: ReplicaId, { self, seats }: ReactionContext): string {
+  const seat = seats.find(({ id }) => id === receiver);
+  if (seat && isReplicaDown(seat)) return 'It is down.';
+  if (seat?.condition === 'paused') return 'It is paused.';
+  return unreachedFrom(self, seats).includes(receiver) ? 'It is out of reach.' : '';
+}
+
 function quietReasonOf(note: unknown, era: string): string[] {
   const { reason } = note as { readonly reason?: unknown };
   if (typeof reason !== 'string') return [];
   return [quietReasons[reason]?.(era) ?? `Its reason: ${reason.replaceAll('-', ' ')}.`];
 }
 
-function deedsOf({ sent, executed }: MessageReceipt): string[] {
+function deedsOf({ sent, executed, lastExecuted }: MessageReceipt): string[] {
+  const last = lastExecuted && `“${sanitizeInline(batchLabelOf(lastExecuted).text)}”`;
   const deeds = [
-    ...(executed > 0 ? [`executed ${executed === 1 ? 'a command' : `${executed} commands`}`] : []),
+    ...(last ? [`executed ${executed > 1 ? `${executed} commands, up to ${last}` : last}`] : []),
     ...(sent.length > 0 ? [`sent ${joinNames(sent)}`] : []),
   ];
   return deeds.length > 0 ? [`Then ${deeds.join(', and ')}.`] : [];

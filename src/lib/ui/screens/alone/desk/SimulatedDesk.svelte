@@ -1,5 +1,4 @@
 <script lang="ts">
-  import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import DeskLoader from '#ui/panels/desk/DeskLoader.svelte';
   import type { DeskPanelActions } from '#ui/panels/desk/desk-panel-view.ts';
   import type { SimulatedCluster } from '../simulated-cluster.svelte.ts';
@@ -13,7 +12,8 @@
   const view = $derived.by(() => {
     const { opened } = cluster.deskPlayback;
     void frame;
-    return simulatedDeskView(cluster.timeline, { machine, position, opened, isStepping });
+    const seats = machines.map((seat) => ({ ...seat, isInReach: true }));
+    return simulatedDeskView(cluster.timeline, { machine, position, opened, isStepping, seats });
   });
   const actions: DeskPanelActions = {
     watchDesk: (watch) => cluster.deskPlayback.open(watch?.opened ?? null),
@@ -23,90 +23,45 @@
   };
 
   const hasFree = $derived(frame.transit.some(({ isHeld }) => !isHeld));
-  const options = $derived(
-    machines.map(({ name, waiting = 0, held = 0 }) =>
-      waiting + held > 0 ? `${name} (${waiting + held})` : name,
-    ),
-  );
 </script>
 
 {#snippet tools()}
-  <div class="tools">
-    <div class="replicas">
-      <SegmentedControl
-        label="Whose messages"
-        {options}
-        chosen={machine}
-        onChoose={(index) => cluster.control(index)}
-      />
+  {#if isStepping}
+    <div class="row tight" role="group" aria-label="The whole cluster">
+      <button
+        class="small"
+        type="button"
+        title="Delivers every message of the cluster that is not held, and all answers"
+        aria-disabled={!hasFree}
+        onclick={() => hasFree && cluster.act({ type: 'deliverAll' })}
+      >
+        Deliver all
+      </button>
+      <button
+        class="small"
+        type="button"
+        title="Drops every message of the cluster that is not held"
+        aria-disabled={!hasFree}
+        onclick={() => hasFree && cluster.act({ type: 'dropAll' })}
+      >
+        Drop all
+      </button>
     </div>
-    {#if isStepping}
-      <div class="row tight" role="group" aria-label="The whole cluster">
-        <button
-          class="small"
-          type="button"
-          title="Delivers every message of the cluster that is not held, and all answers"
-          aria-disabled={!hasFree}
-          onclick={() => hasFree && cluster.act({ type: 'deliverAll' })}
-        >
-          Deliver all
-        </button>
-        <button
-          class="small"
-          type="button"
-          title="Drops every message of the cluster that is not held"
-          aria-disabled={!hasFree}
-          onclick={() => hasFree && cluster.act({ type: 'dropAll' })}
-        >
-          Drop all
-        </button>
-      </div>
-    {/if}
-  </div>
+  {/if}
 {/snippet}
 
-<DeskLoader {view} {actions} {tools} onClose={() => cluster.closeDesk()} />
+<DeskLoader
+  {view}
+  {actions}
+  {tools}
+  showsLog={false}
+  onChoose={(id) => cluster.control(machines.findIndex((one) => one.id === id))}
+  onClose={() => cluster.closeDesk()}
+/>
 
 <style>
-  .tools {
-    --touch: 32px;
-
-    display: flex;
-    gap: var(--s2);
-    padding: 0 var(--s2) var(--s1) var(--s3);
-  }
-
-  .replicas {
-    flex: 1 1 auto;
-    min-width: 0;
-    overflow-x: auto;
-    scrollbar-width: thin;
-  }
-
-  .replicas > :global(*) {
-    flex-wrap: nowrap;
-  }
-
   .row {
     flex: none;
     align-self: start;
-  }
-
-  .tools :global(button) {
-    padding-inline: var(--s2);
-    white-space: nowrap;
-  }
-
-  @media (--phone) {
-    .tools {
-      gap: var(--s1);
-      padding-inline: var(--s1);
-    }
-
-    .tools :global(button) {
-      min-width: 28px;
-      padding-inline: var(--s1);
-      font-size: var(--t-xs);
-    }
   }
 </style>

@@ -2,6 +2,7 @@
 import { deskActLimits, mapPeers } from '#protocols/shared/checking/desk-act.ts';
 import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
+import { without } from '#runtime/desk/message-list.ts';
 import {
   messagesInPacket,
   pickMessageInTransit,
@@ -12,13 +13,11 @@ import type { TimelineFrame } from '../timeline-frame.ts';
 
 type RowCommand = Extract<DeskCommand, { readonly ids: unknown }>;
 
-const waitingPrefix = 'packet-';
 /** A `pick` step names a message by this many of its short fields, so that it fits into a link. */
 const fieldsMax = 16;
 const fieldCharactersMax = 64;
 
-export const waitingRowId = ({ id }: PacketInTransit, place: number): string =>
-  `${waitingPrefix}${id}-${place}`;
+export const waitingRowId = ({ id }: PacketInTransit, place: number): string => `${id}-${place}`;
 
 /** The messages on their way to `machine`, oldest first. While time runs, only those that the network holds wait. */
 export const waitingRowsAt = (
@@ -42,7 +41,10 @@ export function deskActionsOf(
   const steps = packetActionsOf(command, machine, frame);
   const { type } = command;
   if (type === 'hold' || type === 'release') return steps;
-  const listed = command.ids.filter((id) => !id.startsWith(waitingPrefix));
+  const waiting = waitingRowsAt(frame, machine, true).map(({ one, place }) =>
+    waitingRowId(one, place),
+  );
+  const listed = without(command.ids, waiting);
   while (listed.length > 0) {
     const ids = listed.splice(0, deskActLimits.idsMax);
     steps.push({ type: 'desk', machine, act: mapPeers({ ...command, type, ids }, placeOf) });
@@ -119,3 +121,6 @@ function isDeskSet({ desks }: TimelineFrame, machine: number): boolean {
 /** The step that ends all that is set or held at the desk of `machine`, if there is anything. */
 export const clearDeskActions = (frame: TimelineFrame, machine: number): readonly ScriptAction[] =>
   isDeskSet(frame, machine) ? [{ type: 'desk', machine, act: { type: 'clear' } }] : [];
+
+export const clearAllDesksActions = (frame: TimelineFrame): readonly ScriptAction[] =>
+  frame.desks.flatMap((_, machine) => clearDeskActions(frame, machine));

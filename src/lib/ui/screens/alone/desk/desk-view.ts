@@ -1,6 +1,7 @@
 /** What the message desk of one machine shows at one moment of a simulated cluster. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
+import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { envelopePart } from '#runtime/host/envelope-part.ts';
 import { describeDesk, type DeskScene, type WaitingInput } from '#runtime/tab/describe-desk.ts';
 import type { DeskState } from '#runtime/desk/desk.ts';
@@ -21,6 +22,7 @@ const emptyDesk: DeskState = {
   preparedFor: null,
   deliveries: [],
   lost: 0,
+  lastAct: null,
   problem: '',
 };
 
@@ -31,11 +33,12 @@ export interface DeskMoment {
   readonly opened: string | null;
   /** Whether the cluster is frozen, or the next act freezes it. */
   readonly isStepping: boolean;
+  readonly seats: readonly SeatView[];
 }
 
 export function simulatedDeskView(
   timeline: SimulationTimeline,
-  { machine, position, opened, isStepping }: DeskMoment,
+  { machine, position, opened, isStepping, seats }: DeskMoment,
 ): DeskPanelView {
   const frame = timeline.frameAt(position);
   const { protocol } = timeline.harness;
@@ -57,6 +60,7 @@ export function simulatedDeskView(
   const state = frame.desks[machine] ?? (scene.waiting.length > 0 ? emptyDesk : null);
   return {
     self,
+    seats,
     voters,
     peers: frame.replicas.flatMap(({ id }) => (id === self ? [] : id)),
     desk: state && describeDesk(state, scene, { protocol, self, voters }),

@@ -21,7 +21,15 @@
 </script>
 
 <section bind:this={line} class="choices row wash-ok" aria-label="Try next" tabindex="-1">
-  <p role="status"><Text value={suggestion.text} /></p>
+  <p>
+    <span role="status"><Text value={suggestion.text} /></span>
+    {#if suggestion.shortcut}
+      {const { label, press } = $derived(suggestion.shortcut)}
+      <button class="quiet shortcut" type="button" onclick={() => press(actions)}>
+        <Text value={label} />
+      </button>
+    {/if}
+  </p>
   {#if suggestion.button}
     <button
       bind:this={button}
@@ -62,6 +70,16 @@
   .close {
     align-self: stretch;
     margin-left: auto;
+  }
+
+  button.shortcut {
+    max-width: none;
+    min-height: 24px;
+    margin-block: -5px;
+    padding: 0 2px;
+    font-size: inherit;
+    font-weight: var(--regular);
+    text-decoration: underline;
   }
 
   @media (--phone) {

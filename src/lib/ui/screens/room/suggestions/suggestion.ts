@@ -35,6 +35,7 @@ export type DemoView = Pick<
   | 'seats'
   | 'commands'
   | 'convictions'
+  | 'isForked'
   | 'slowWrite'
   | 'guests'
   | 'forensics'
@@ -60,10 +61,17 @@ export interface SuggestionActions extends Pick<
   openInvitation(): void;
 }
 
+interface SuggestionButton {
+  readonly label: string;
+  readonly press: (on: SuggestionActions) => unknown;
+}
+
 export interface Suggestion {
   readonly text: string;
   /** Absent while the visitor should only watch. */
-  readonly button?: { readonly label: string; readonly press: (on: SuggestionActions) => unknown };
+  readonly button?: SuggestionButton;
+  /** Leaves out the steps before the lie. */
+  readonly shortcut?: SuggestionButton;
   /** Whether the button tells the lie again, so that the headline need not offer that too. */
   readonly repeatsLie?: true;
 }
@@ -93,6 +101,7 @@ export function experimentsIn(view: DemoView): readonly Experiment[] {
 
 /** `null` if nothing is left to try. */
 export function suggestionOf(view: DemoView, progress: DemoProgress): Suggestion | null {
+  if (view.header.partition) return endFault(view);
   if (stopsAtProposal(view)) return atDesk(view);
   const isUntried = (experiment: Experiment): boolean => !progress.tried.includes(experiment);
   const hasSeenBoth = !isUntried('fork') && !isUntried('conviction');
@@ -101,9 +110,9 @@ export function suggestionOf(view: DemoView, progress: DemoProgress): Suggestion
   const first = hasSeenBoth
     ? []
     : [
-        isUntried('write') && write(view),
-        isUntried('crash') && crashLeader(view),
-        isUntried('partition') && partition(view),
+        isUntried('write') && withShortcut(write(view), view),
+        isUntried('crash') && withShortcut(crashLeader(view), view),
+        isUntried('partition') && withShortcut(partition(view), view),
         isLieUntried && lie(view),
       ];
   const { protocol, lies } = view.header;
@@ -119,12 +128,16 @@ export function suggestionOf(view: DemoView, progress: DemoProgress): Suggestion
 
 function lieResultIn(view: DemoView): 'fork' | 'conviction' | null {
   // Too many liars can be convicted and still do harm.
-  if (view.convictions.length > 0) return harmIn(view) ? null : 'conviction';
+  if (view.convictions.length > 0) return harmIn(view) || view.isForked ? null : 'conviction';
   if (protocolNamed(view.header.protocol).signed) return null;
   // A disk that has lost writes breaks Raft without any lie.
   if (view.seats.some(({ hasLostWrites }) => hasLostWrites)) return null;
   return harmIn(view) && view.seats.some(({ hasLied }) => hasLied) ? 'fork' : null;
 }
+
+/** The sentence before a suggestion that follows a conviction. The copies may hold the liar's word: it is a valid write. */
+const outcomeOf = (view: DemoView): string =>
+  lieResultIn(view) === 'conviction' ? 'No log has forked. ' : '';
 
 export const liarsInReach = ({ seats }: DemoView): readonly SeatView[] =>
   seats.filter(({ liar, isInReach }) => isInReach && liar === 'declared');
@@ -162,7 +175,7 @@ function write(view: DemoView): Suggestion {
 
 const watchWrite: Suggestion = { text: 'Watch the word reach every copy.' };
 
-function writeButton({ seats }: DemoView): NonNullable<Suggestion['button']> {
+function writeButton({ seats }: DemoView): SuggestionButton {
   const present = seats.map((seat) => lastWriteOf(seat)?.word);
   const word = offeredWords.find((one) => !present.includes(one)) ?? offeredWords[0];
   return {
@@ -207,6 +220,12 @@ function lie(view: DemoView): Suggestion | null {
   };
 }
 
+/** Whoever knows the protocol need not try its crashes first. */
+function withShortcut(step: Suggestion | null, view: DemoView): Suggestion | null {
+  const press = view.header.lies && lie(view)?.button?.press;
+  return step?.button && press ? { ...step, shortcut: { label: 'Skip to the lie', press } } : step;
+}
+
 const proposal: DirectedKind = { direction: 'out', kind: 'PRE-PREPARE' };
 
 const stopsAtProposal = ({ desk }: DemoView): boolean =>
@@ -217,12 +236,13 @@ const stopsAtProposal = ({ desk }: DemoView): boolean =>
 function lieByHand(view: DemoView): Suggestion | null {
   if (view.convictions.length > 0 || view.seats.some(({ hasLied }) => hasLied)) {
     return {
-      text: 'The lie failed here. Can you do better, message by message?',
+      text: `${outcomeOf(view)}Can you lie better by hand, message by message?`,
       button: { label: 'Lie by hand', press: (on) => on.changeCluster({ state: 'empty' }) },
     };
   }
   const primary = leaderInReach(view);
-  if (!primary) return leadersIn(view).length > 0 ? null : { text: 'A new cluster starts.' };
+  if (!primary)
+    return leadersIn(view).length > 0 ? null : { text: 'The next step waits for a primary.' };
   return {
     text: `${primary.name} is the primary. Stop its next proposal before it leaves.`,
     button: { label: 'Open its messages', press: (on) => on.openDesk(primary.id, [proposal]) },
@@ -245,10 +265,7 @@ function atDesk(view: DemoView): Suggestion {
 
 function addPhone(view: DemoView): Suggestion {
   return {
-    text:
-      lieResultIn(view) === 'conviction'
-        ? 'The lie failed here. A phone can be a replica too.'
-        : 'A phone can be a replica too, and lie to this screen.',
+    text: `${outcomeOf(view)}A phone can be a replica too, and lie to this screen.`,
     button: { label: 'Add a phone', press: (on) => on.openInvitation() },
   };
 }
@@ -267,7 +284,7 @@ function afterLie(view: DemoView, { awaitsLie, tried }: DemoProgress): Suggestio
   const [text, protocol] =
     result === 'fork'
       ? (['One liar broke Raft. Can it break PBFT too?', 'pbft'] as const)
-      : (['The lie failed here. Does it fail under Raft too?', 'raft'] as const);
+      : ([`${outcomeOf(view)}What does this lie do to Raft?`, 'raft'] as const);
   const label = `Try it under ${protocolNamed(protocol).title}`;
   // Nobody can repeat a lie by hand, so the visitor then tells a new one.
   const press = (on: SuggestionActions): unknown =>
@@ -297,7 +314,7 @@ function withoutResult(view: DemoView, seat: SeatView): Suggestion {
 }
 
 function repair(view: DemoView): Suggestion | null {
-  if (!harmIn(view)) return endFault(view);
+  if (!harmIn(view) && !view.isForked) return endFault(view);
   return {
     text: `${lieResultIn(view) === 'fork' ? 'The lie broke Raft. ' : ''}These copies will not agree again.`,
     button: { label: 'Start again', press: (on) => on.changeCluster({ state: 'empty' }) },

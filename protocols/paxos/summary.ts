@@ -137,6 +137,8 @@ export function summarize(state: Readonly<PaxosState>): ReplicaSummary {
   const role = roleOf(state);
   return {
     role: stopReason === null ? role : 'stopped',
+    ...(state.multiProposer?.phase === 'asking' &&
+      role === 'candidate' && { isPreCandidate: true }),
     term,
     leader,
     votedFor: term === 0 ? null : ballotOwner(state, term),

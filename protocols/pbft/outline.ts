@@ -34,7 +34,7 @@ const messageAbbreviations: readonly LetterMeaning[] = [
     messageType: 'PREPARE',
     letters: 'P',
     name: 'prepare',
-    meaning: 'a backup accepts only that proposal',
+    meaning: 'a backup accepts one proposal for a slot',
   },
   {
     messageType: 'COMMIT',

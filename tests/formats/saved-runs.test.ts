@@ -1,10 +1,11 @@
 /** The saved runs of earlier releases show all that they hold, also when the cores have changed. */
 import { expect, test } from 'vitest';
-import type { ProtocolName } from '#protocols/registry.ts';
+import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { isForked } from '#runtime/cluster/seat-view.ts';
 import { replaySavedRun } from '#runtime/replay/replay.ts';
 import { wallClockOf } from '#ui/base/kit/text/durations.ts';
 import { headlineOf } from '#ui/cluster/headline/headline.ts';
+import { seatStatusText } from '#ui/cluster/model/seat-text.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { setupFromSavedRun } from '#ui/screens/saved-run/continue-run.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
@@ -159,6 +160,11 @@ test('a run that lacks its proofs does not say that nobody has one', async () =>
   expect(headlines).not.toContain('nobody has a proof');
 });
 
+test('an anonymous run of 0.6.0 lacks its proofs, although its header does not say so', async () => {
+  const { moments } = (await open('0.6.0/anonymous.run.gz')).run;
+  expect(moments.at(-1).picture.lacksProofs).toBe(true);
+});
+
 test('a run with acts of the message desk lists them, and its edit replays', async () => {
   const { run, replayed } = await open('record-5-desk/pbft.run.gz');
   expect(storyOf(run).events).toEqual(
@@ -169,6 +175,15 @@ test('a run with acts of the message desk lists them, and its edit replays', asy
   );
   const liars = replayed.incarnations.filter(({ hasLied }) => hasLied);
   expect(liars.map(({ head }) => head.name)).toEqual(['Ana']);
+});
+
+test('a replica that asks for pre-votes is no candidate', async () => {
+  const file = await readRun('pre-candidate/raft.run.gz');
+  const { picture } = present((await playSavedRun(file, null, () => undefined)).moments.at(-1));
+  const asking = picture.seats.filter(({ summary }) => summary?.role === 'candidate');
+  expect(asking.map((seat) => seatStatusText(seat, protocolNamed('raft').terms))).toEqual([
+    'pre-candidate',
+  ]);
 });
 
 test('a run of a slow room says what was slow', async () => {

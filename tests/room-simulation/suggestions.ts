@@ -8,7 +8,11 @@ import type { Person } from './person.ts';
 import type { SimulatedRoom } from './simulated-room.ts';
 
 /** Presses the button of the suggestion. If that opens the sheet of lies, it also presses *Start lying*. */
-export async function followSuggestion(room: SimulatedRoom, visitor: Person): Promise<void> {
+export async function followSuggestion(
+  room: SimulatedRoom,
+  visitor: Person,
+  which: 'button' | 'shortcut' = 'button',
+): Promise<void> {
   const screen = present(visitor.screen);
   let lying: Promise<void> | undefined;
   const actions: SuggestionActions = {
@@ -28,7 +32,7 @@ export async function followSuggestion(room: SimulatedRoom, visitor: Person): Pr
     },
     openInvitation: () => undefined,
   };
-  present(visitor.view?.suggestion?.button).press(actions);
+  present(visitor.view?.suggestion?.[which]).press(actions);
   await lying;
 }
 

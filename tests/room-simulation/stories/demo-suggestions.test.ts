@@ -4,10 +4,12 @@ import type { RoomProtocolName } from '#protocols/registry.ts';
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { putLunch } from '#runtime/controls/sample-commands.ts';
 import { isForked, isLeading } from '#runtime/cluster/seat-view.ts';
-import { experimentsIn } from '#ui/screens/room/suggestions/suggestion.ts';
+import { experimentsIn, suggestionOf } from '#ui/screens/room/suggestions/suggestion.ts';
 import { present } from '../../setup/present.ts';
 import { pressRun, type TabFate } from '../demo.ts';
 import { startFirstLie } from '../fuzzer/first-lie-check.ts';
+import { headlineTextOn } from '../fuzzer/headline-check.ts';
+import { panelTextsOf } from '../fuzzer/look-back-check.ts';
 import type { Person } from '../person.ts';
 import { SimulatedRoom } from '../simulated-room.ts';
 import { followSuggestion } from '../suggestions.ts';
@@ -203,6 +205,93 @@ test('a change of the cluster that waits for a quorum leads to the repair', () =
     await expectOnScreens(room, [ben], labelOn, 'Restart Ana');
     await followSuggestion(room, ben);
     await expectOnScreens(room, [ben], ({ view }) => view?.header.protocol, 'pbft');
+  }));
+
+const blocked = ['blocked', 'blocked', 'blocked'] as const;
+const textOn = ({ view }: Person) => view?.suggestion?.text;
+
+/** Follows the suggestions from the first lie up to the button `label`. */
+async function followUpTo(room: SimulatedRoom, ana: Person, label: string): Promise<void> {
+  present(startFirstLie(ana));
+  await expectOnScreens(room, [ana], labelOn, 'Lie by hand');
+  for (let step = 'Lie by hand'; step !== label;) {
+    await followSuggestion(room, ana);
+    await waitFor(room, screenWaitMsMax, () => nextStepOn(ana) !== step);
+    step = await waitFor(room, screenWaitMsMax, () => nextStepOn(ana));
+  }
+}
+
+test('a view change is no new cluster', () =>
+  inDemo('pbft', blocked, async (room, ana) => {
+    await followUpTo(room, ana, 'Open its messages');
+    const view = viewOf(ana);
+    const changing = { role: 'candidate', term: 1, leader: null };
+    const seats = view.seats.map((seat) => ({
+      ...seat,
+      summary: { ...seat.summary, ...changing },
+    }));
+    const { text } = suggestionOf({ ...view, seats }, { tried: ['fork', 'conviction'] });
+    expect(text).toBe('The next step waits for a primary.');
+  }));
+
+test('no lie has failed before a proof, and a word that is committed later is explained', () =>
+  inDemo('pbft', blocked, async (room, ana) => {
+    await followUpTo(room, ana, 'Edit');
+    present(ana.screen).facilitatorActions.keepWriting(false);
+    sendTwoWords(ana);
+    await expectOnScreens(room, [ana], labelOn, 'Go on');
+    await followSuggestion(room, ana);
+    const isSushi = () => viewOf(ana).store.entries.some(({ value }) => value === 'sushi');
+    await waitFor(room, 60_000, isSushi);
+    await room.pass(1_000);
+    expect(textOn(ana)).not.toContain('failed');
+    expect(panelTextsOf(present(ana.screen), null).Lies).toMatch(
+      /sushi.?” is a valid write too, so it was committed later, in slot \d/,
+    );
+  }));
+
+test('a lie that nothing proves has not failed', () =>
+  inDemo('pbft', blocked, async (room, ana) => {
+    await followUpTo(room, ana, 'Open its messages');
+    await startLying(room, ana, { what: genericLie.delay });
+    await waitFor(room, screenWaitMsMax, () => viewOf(ana).seats.some(({ hasLied }) => hasLied));
+    performAction(ana, { type: 'behave', behaviours: [] });
+    await expectOnScreens(room, [ana], textOn, 'Can you lie better by hand, message by message?');
+  }));
+
+test('a partition can be healed also while the line follows a lie', () =>
+  inDemo('raft', ['blocked', 'blocked'], async (room, ana) => {
+    present(startFirstLie(ana));
+    await expectOnScreens(room, [ana], labelOn, 'Try it under PBFT');
+    const [one, ...others] = viewOf(ana).seats.map(({ id }) => id);
+    void present(ana.screen).facilitatorActions.partition([[one], others]);
+    await expectOnScreens(room, [ana], labelOn, 'Heal it');
+  }));
+
+test('the first suggestion has a way straight to the lie', () =>
+  inDemo('raft', ['blocked', 'blocked'], async (room, ana) => {
+    await expectOnScreens(
+      room,
+      [ana],
+      ({ view }) => view.suggestion?.shortcut?.label,
+      'Skip to the lie',
+    );
+    await followSuggestion(room, ana, 'shortcut');
+    await expectOnScreens(room, [ana], labelOn, 'Try it under PBFT');
+  }));
+
+test('Look back shows a conviction under HotStuff as it was, after a change to Raft', () =>
+  inDemo('hotstuff', blocked, async (room, ana) => {
+    const screen = present(ana.screen);
+    present(startFirstLie(ana));
+    await expectOnScreens(room, [ana], labelOn, 'Try it under Raft');
+    const { at } = present(screen.timeTravel.run.moments.at(-1));
+    const then = { ...panelTextsOf(screen, null), Events: expect.stringContaining('You are here') };
+    expect(headlineTextOn(ana)).toContain('convicted');
+    await followSuggestion(room, ana);
+    await expectOnScreens(room, [ana], labelOn, 'Start again');
+    expect(panelTextsOf(screen, null).Lies).not.toEqual(then.Lies);
+    expect(panelTextsOf(screen, at)).toMatchObject(then);
   }));
 
 test('a conviction beside harm does not count as a lie that has failed', () =>

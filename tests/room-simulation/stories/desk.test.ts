@@ -5,6 +5,7 @@ import { clocksStoppedMsMax } from '#runtime/controls/actions.ts';
 import { claimSilentMsMax } from '#runtime/room/desk/clock-stop.ts';
 import { setupFromSavedRun } from '#ui/screens/saved-run/continue-run.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
+import { deskTimeText } from '#ui/panels/desk/desk-text.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
 import { present } from '../../setup/present.ts';
 import { playTimeline } from '../../ui/screens/alone/timeline-helpers.ts';
@@ -102,6 +103,34 @@ describe('recipes', () => {
       expect(ownLiarViewOn(leader).titles).toEqual(['Edit messages by hand']);
       await press(room, leader, 'Stop lying');
       await expectOnScreens(room, room.people, (one) => seatOn(one, leader)?.liar, null);
+    }));
+
+  test('a Raft follower forks the log by two edits, and the stage draws both', () =>
+    inRoom(async (room) => {
+      await allowClockStops(room);
+      const leader = await waitForLeader(room, room.people);
+      const [liar, other] = peopleExcept(room.people, leader);
+      await openDesk(room, liar);
+      await stopAt(room, liar, 'in', 'AppendEntries');
+      sendCommand(leader, 'put lunch = soup');
+      const { id } = await waitForRow(room, liar, { kind: 'AppendEntries', state: 'held' });
+      await room.pass(actMs);
+      const { term, lastIndex } = present(seatOn(leader, leader)?.summary);
+      const numbers = Object.entries({
+        term: term + 1,
+        prevLogIndex: lastIndex,
+        leaderCommit: lastIndex + 1,
+      }).map(([field, value]) => ({ type: 'number', path: [field], value }));
+      for (const [victim, word] of [
+        [leader, 'sushi'],
+        [other, 'curry'],
+      ]) {
+        const changes = [...numbers, ...wordAt(['entries', 0, 'request'], word)];
+        await sendEdit(room, liar, { id, changes, edited: [idOf(victim)] });
+        await waitForReceipt(room, liar, idOf(victim));
+      }
+      const drawn = ({ view }: Person) => view?.lie?.versions.map(({ value }) => value).sort();
+      await expectOnScreens(room, room.people, drawn, ['curry', 'sushi']);
     }));
 
   test.each([
@@ -257,6 +286,24 @@ describe('the clocks', () => {
       await expectOnScreens(room, room.people, (one) => seatOn(one, ben)?.held, undefined);
     }));
 
+  test('start for two holders at the facilitator’s press, and their desks say so', () =>
+    inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, ben, cleo]) => {
+      await allowClockStops(room);
+      await openDesk(room, ben, cleo);
+      for (const one of [ben, cleo]) await stopAt(room, one, 'out', 'PREPARE');
+      sendCommand(ana, 'put lunch = soup');
+      await expectText(room, () => headlineTextOn(ana), 'Ben and Cleo have stopped the clocks.');
+      void room.facilitatorActions.startClocks();
+      await expectOnScreens(room, room.people, timeOf, 'running');
+      const said = ({ view }: Person) => deskTimeText(view.desk);
+      await expectOnScreens(
+        room,
+        [ben, cleo],
+        said,
+        'The clocks run, although you hold a message.',
+      );
+    }));
+
   test('stay stopped until the last holder is gone, for a reloaded and a cut-off tab too', () =>
     inOrderedRoom({ protocol: 'pbft', keepWriting: true }, async (room, [ana, ben, cleo, dan]) => {
       await allowClockStops(room);
@@ -266,6 +313,10 @@ describe('the clocks', () => {
         actAtDesk(one, { type: 'stopAt', kinds: [{ direction: 'out', kind: 'PREPARE' }] });
       sendCommand(ana, 'put lunch = soup');
       await expectText(room, () => headlineTextOn(ana), 'Ben and Cleo have stopped the clocks.');
+      expect(headlineTextOn(ana)).toContain('The clocks run again when');
+      expect(deskTimeText(viewOf(ben).desk)).toBe(
+        'The clocks are stopped. They wait for Cleo too.',
+      );
       await expectEvent(room, dan, 'Ben has stopped the clocks');
       await press(room, dan, 'Reconnect');
       dan.tab.reload();
@@ -379,9 +430,9 @@ test('a saved run has the acts, plays again and goes on in the simulator; an ano
       'Ana allowed stopping the clocks',
       'Ana holds PRE-PREPARE to Ben, Cleo and Dan',
       'Ana has stopped the clocks',
-      'Ana sends an edited PRE-PREPARE to Ben',
-      'Ana delivers PRE-PREPARE to Cleo and Dan',
+      'Ana sends an edited PRE-PREPARE to Dan',
       'The clocks run again',
+      'Ana delivers PRE-PREPARE to Ben and Cleo',
     ]);
 
     const { file } = await saveRun(room, ana);

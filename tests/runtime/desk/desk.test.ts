@@ -33,6 +33,15 @@ describe('the list', () => {
     expect(recent.map(({ kind }) => kind)).not.toContain('Heartbeat');
   });
 
+  test('keeps a NEW-VIEW, however many votes follow it', async () => {
+    const cluster = await deskCluster('pbft');
+    cluster.step({ type: 'crash', machine: 0, write: 'lost' });
+    for (let i = 0; i < 20; i++) cluster.write(2, `dish ${i}`);
+    const kinds = cluster.state(2).recent.map(({ kind }) => kind);
+    expect(kinds).toContain('NEW-VIEW');
+    expect(kinds.length).toBeLessThanOrEqual(listLimits.recent.rowsMax + listLimits.rare.rowsMax);
+  });
+
   test('keeps the open row while others go', async () => {
     const cluster = await deskCluster('pbft');
     const { id } = cluster.last(0, 'PRE-PREPARE');
@@ -41,7 +50,6 @@ describe('the list', () => {
     for (let i = 0; i < 15; i++) cluster.write(0, `dish ${i}`);
     const { recent } = cluster.state(0);
     expect(recent[0].id).toBe(id);
-    expect(recent.length).toBeLessThan(listLimits.recent.rowsMax + 20);
     cluster.act(0, { type: 'repeat', ids: [other.id] });
     expect(cluster.state(0).problem).toBe('That message is no longer in the list.');
   });
@@ -71,6 +79,18 @@ describe('holding', () => {
     expect(simulation.desks.holders).toEqual([]);
     expect(termsOf(cluster)).toEqual(terms.with(others[1], undefined));
     expect(simulation.liars.size).toBe(0);
+  });
+
+  test('by a second desk does not extend a stop', async () => {
+    const cluster = await deskCluster('raft');
+    const { leader, others, simulation } = cluster;
+    cluster.stopAt(others[0], 'in', 'Heartbeat');
+    cluster.run(clocksStoppedMsMax / 2);
+    cluster.stopAt(leader, 'out', 'AppendEntries');
+    cluster.write(leader, 'soup');
+    expect(simulation.desks.holders).toHaveLength(2);
+    cluster.run(clocksStoppedMsMax / 2);
+    expect(simulation.desks.holders).toEqual([]);
   });
 
   test('stops the clocks for ten minutes at most', async () => {

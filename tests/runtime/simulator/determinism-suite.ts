@@ -1,7 +1,7 @@
 /** One suite for Node and for a browser: the same seed must give the same trace, byte for byte, in both. */
 import { expect, test } from 'vitest';
 import { runSeed } from '#runtime/simulator/run.ts';
-import { TraceDigest } from '#runtime/simulator/trace-text.ts';
+import { TraceDigest } from './trace-digest.ts';
 import { raftHarness } from './fixtures.ts';
 
 /** The digest of the whole trace of seed 7. It changes only with the protocol, the host and the swarm. */

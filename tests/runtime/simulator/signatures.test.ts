@@ -7,7 +7,7 @@ import type { Effect, Event } from '#protocols/shared/contract/replica.ts';
 import { notYetSigned, toBeSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
 import { SymbolicKeys } from '#runtime/simulator/signatures/symbolic.ts';
-import { TraceDigest } from '#runtime/simulator/trace-text.ts';
+import { TraceDigest } from './trace-digest.ts';
 import { putRequestSteps } from './fixtures.ts';
 import { toyHarness, type ToyMessage } from './toy-signed-protocol.ts';
 

@@ -1,6 +1,4 @@
 /** Describes a run line by line: what each replica received and did. The same script always gives the same text. */
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { ClientMessage, ClientReply } from '#protocols/shared/contract/service/client.ts';
 import type { TracedCause, TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
 
@@ -96,18 +94,4 @@ function messageText(message: unknown): string {
     return `${field} ${shortened(JSON.stringify(value, unsigned)).replaceAll('"', '')}`;
   });
   return `${String(type)} (${texts.join(', ')})`;
-}
-
-/** A digest of all events of a run: equal digests mean equal runs. */
-export class TraceDigest {
-  readonly #hash = sha256.create();
-
-  add(event: TraceEvent<unknown, unknown>): void {
-    this.#hash.update(utf8ToBytes(`${JSON.stringify(event)}\n`));
-  }
-
-  /** Returns the digest as 64 hex digits. No event can be added afterwards. */
-  hex(): string {
-    return bytesToHex(this.#hash.digest());
-  }
 }

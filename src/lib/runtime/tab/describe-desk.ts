@@ -122,7 +122,9 @@ function describeRow(
 }
 
 function listedRow(listed: DeskRow, mayEdit: boolean): PlainRow {
-  const { envelope: _envelope, characters: _characters, mark, ...row } = listed;
+  const { id, direction, kind, isRoutine, message, peers, heldFor, droppedFor, count, mark } =
+    listed;
+  const row = { id, direction, kind, isRoutine, message, peers, heldFor, droppedFor, count };
   const isHeld = row.heldFor.length > 0;
   const acts: RowView['acts'] = [
     ...(isHeld ? (['deliver', 'drop'] as const) : []),

@@ -79,7 +79,11 @@ test('a held proposal stops the clocks; its edit gets receipts and a conviction,
   expect(cluster.picture.lie?.liar).toBe(view().self);
   expect(
     cluster.events.map(({ text }) => text).filter((text) => /^Ana .*PRE-PREPARE/.test(text)),
-  ).toEqual([]);
+  ).toEqual([
+    'Ana holds PRE-PREPARE to Ben, Eva and Ida',
+    'Ana sends an edited PRE-PREPARE to Ida',
+    'Ana delivers PRE-PREPARE to Ben and Eva',
+  ]);
 
   vi.useRealTimers();
   const link = present(scriptLinkOf(cluster.timeline.storedScript));

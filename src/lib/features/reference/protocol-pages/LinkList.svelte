@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { readCourseProgress } from '#features/workshop/ui/learn/progress.ts';
   import { lessonCompletionOf } from '#features/workshop/ui/learn/completion.ts';
-  import CompletionIcon from '#features/workshop/ui/learn/CompletionIcon.svelte';
+  import StatusIcon from '#ui/base/kit/graphics/StatusIcon.svelte';
   import type { ArticleLink, ArticleList } from './article.ts';
   import ExpandableList from './ExpandableList.svelte';
 
@@ -22,7 +22,7 @@
 {#snippet row({ href, title, remark, lesson }: ArticleLink)}
   {const completion = $derived(lesson && lessonCompletionOf(lesson, progress))}
   <a class="row loose" {href}>
-    {#if completion}<CompletionIcon {completion} />{/if}
+    {#if completion}<StatusIcon status={completion} />{/if}
     <span class="words">
       <strong><Text value={title} /></strong>
       {#if remark}

@@ -168,7 +168,7 @@ function clockStopLine(situation: Situation, ofCluster: HeadlineLine): HeadlineL
   if (holders.length === 0) return null;
   const stop = `${clause(situation, holders, ['has stopped', 'have stopped'])} the clocks.`;
   if (resultTopics.includes(ofCluster.topic))
-    return { ...ofCluster, reason: sentences(stop, fitBeside(situation, stop, ofCluster.reason)) };
+    return { ...ofCluster, reason: sentences(fitBeside(situation, stop, ofCluster.reason), stop) };
   const isNews = !['calm', 'links'].includes(ofCluster.topic);
   const reason = sentences(isNews && titleText(ofCluster), clockStopEndText);
   return { topic: 'frozen', title: [stop], reason, tone: 'plain', why: whys.clocksStopped };

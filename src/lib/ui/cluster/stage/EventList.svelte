@@ -71,7 +71,7 @@
 
 <div class="events">
   {#if !bare}
-    <div class="filter" role="group" aria-label="Show">
+    <div class="filter wrap" role="group" aria-label="Show">
       {#each tones as { tone, label } (tone)}
         <button
           class="quiet small"
@@ -98,16 +98,15 @@
       {#each before as line (line.id)}
         <EventRow {line} {position} />
       {:else}
-        <p class="soft">
-          <span></span
-          ><Text
+        <p class="soft small">
+          <Text
             value={
               isEventLogFull(events) ? 'The list no longer reaches back so far.' : 'No events yet.'
             }
           />
         </p>
       {/each}
-      {#if position < Infinity}<p class="here small">You are here</p>{/if}
+      {#if position < Infinity}<p class="here row small">You are here</p>{/if}
       {#each after as line (line.id)}<EventRow {line} {position} />{/each}
     </div>
   </div>
@@ -125,8 +124,6 @@
   }
 
   .filter {
-    display: flex;
-    flex-wrap: wrap;
     gap: 2px;
   }
 
@@ -149,22 +146,13 @@
     overflow: auto;
   }
 
-  p {
-    display: grid;
-    grid-template-columns: 4.6em minmax(0, 1fr);
-    gap: var(--s2);
-    padding: 2px 0;
-    font-size: 0.9em;
-    line-height: 1.45;
-  }
-
   .here {
-    grid-template-columns: auto 1fr;
-    align-items: center;
+    padding-block: 2px;
     font-weight: var(--bold);
   }
 
   .here::after {
+    flex: 1;
     border-top: 2px solid var(--ink);
     content: '';
   }

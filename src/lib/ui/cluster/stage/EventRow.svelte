@@ -15,6 +15,12 @@
   }
   const { line, position }: Props = $props();
   const timeTravel = getTimeTravel();
+  const washes: Partial<Record<EventLogLine['tone'], string>> = {
+    commit: 'wash-ok',
+    election: 'wash-unknown',
+    warning: 'wash-unknown',
+    fault: 'wash-fail',
+  };
   const showMoment = getMomentShower();
   const word = $derived(eventToneLabel(line.tone, protocolTermsAt(timeTravel().run, line.moment)));
 </script>
@@ -30,7 +36,7 @@
   </button>
   <span>
     {#if word !== ''}
-      <i class="small"><Text value={word} /></i>
+      <i class={['small', washes[line.tone] ?? 'plain']}><Text value={word} /></i>
     {/if}
     <Explained text={line.text} />
     {#if line.rationale}<WhyButton about={line.text} why={line.rationale} />{/if}
@@ -59,7 +65,8 @@
     border: 0;
   }
 
-  p:hover {
+  p:hover,
+  i.plain {
     background: var(--sunken);
   }
 
@@ -77,22 +84,5 @@
     font-style: normal;
     font-weight: var(--semibold);
     border-radius: 3px;
-    background: var(--sunken);
-  }
-
-  .commit i {
-    color: var(--ok);
-    background: var(--ok-wash);
-  }
-
-  .election i,
-  .warning i {
-    color: var(--unknown);
-    background: var(--unknown-wash);
-  }
-
-  .fault i {
-    color: var(--fail);
-    background: var(--fail-wash);
   }
 </style>

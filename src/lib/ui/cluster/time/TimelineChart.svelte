@@ -5,6 +5,7 @@
     type TimelineWindow,
     eventMarkPositions,
     historyGapRanges,
+    markColours,
     leaderBandFill,
     leaderBandLabel,
     leaderBandsOf,
@@ -61,8 +62,8 @@
   {/each}
   {#each ['room', 'warning', 'election', 'fault'] as const as tone (tone)}
     {const xs = $derived(eventMarkPositions(milestones, frame, tone))}
-    <path class={tone} d={lines(xs, 6)} />
-    <path class="head {tone}" d={xs.map((x) => `M${x} 6h0`).join('')} />
+    <path stroke={markColours[tone]} d={lines(xs, 6)} />
+    <path class="head" stroke={markColours[tone]} d={xs.map((x) => `M${x} 6h0`).join('')} />
   {/each}
 </svg>
 <!-- The labels are HTML, because browser translators can miss SVG text. Their keys are stable while they move. -->
@@ -129,18 +130,5 @@
   .head {
     stroke-width: 7;
     stroke-linecap: round;
-  }
-
-  .room {
-    stroke: var(--ink);
-  }
-
-  .election,
-  .warning {
-    stroke: var(--unknown);
-  }
-
-  .fault {
-    stroke: var(--fail);
   }
 </style>

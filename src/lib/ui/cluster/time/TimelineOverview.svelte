@@ -1,6 +1,12 @@
 <script lang="ts">
   import type { TimeTravel } from './time-travel.svelte.ts';
-  import { eventMarkPositions, historyGapRanges, xToTime, timeToX } from './timeline-layout.ts';
+  import {
+    eventMarkPositions,
+    historyGapRanges,
+    markColours,
+    xToTime,
+    timeToX,
+  } from './timeline-layout.ts';
 
   /** The whole run in one line, with the part that the slider shows. */
   interface Props {
@@ -51,7 +57,7 @@
       {/each}
       {#each ['commit', 'room', 'election', 'warning', 'fault'] as const as tone (tone)}
         <path
-          class={tone}
+          stroke={markColours[tone]}
           d={eventMarkPositions(run.events, frame, tone)
             .map((x) => `M${x} 2V10`)
             .join('')}
@@ -95,22 +101,5 @@
     fill-opacity: 0.18;
     stroke: var(--ink);
     stroke-width: 1.5;
-  }
-
-  .commit {
-    stroke: var(--ok);
-  }
-
-  .room {
-    stroke: var(--ink);
-  }
-
-  .election,
-  .warning {
-    stroke: var(--unknown);
-  }
-
-  .fault {
-    stroke: var(--fail);
   }
 </style>

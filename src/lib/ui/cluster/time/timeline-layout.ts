@@ -210,3 +210,12 @@ export function nearestEventAt(
       null,
     );
 }
+
+/** The colour of the marks for each tone of events. */
+export const markColours = {
+  commit: 'var(--ok)',
+  room: 'var(--ink)',
+  election: 'var(--unknown)',
+  warning: 'var(--unknown)',
+  fault: 'var(--fail)',
+} as const;

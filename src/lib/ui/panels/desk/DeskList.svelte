@@ -51,10 +51,11 @@
   let wantedKind = $state('');
   const routine = $derived(rows.filter((row) => !isPending(row) && row.isRoutine));
   const routineCount = $derived(routine.reduce((sum, { count }) => sum + count, 0));
+  const isStepping = $derived(view.mayStep && view.time === 'frozen');
   const mayRetry = $derived(view.mayStep && view.isUnanswered);
 
   const emptyText = $derived.by(() => {
-    if (view.mayStep && view.time === 'frozen') {
+    if (isStepping) {
       if (waiting.length + held.length > 0) return '';
       return 'No message waits here. A number at a replica counts its waiting messages.';
     }
@@ -120,30 +121,33 @@
     <p class="soft"><Text value={emptyText} /></p>
   {/if}
   {#if mayRetry || (view.mayStep && desk.timers.length > 0)}
-    <h3 class="soft">Timers <span>press one, and it expires</span></h3>
-    <div class="timers stack tight">
-      {#each desk.timers as { name, leftTicks }, i (name)}
-        <button
-          type="button"
-          aria-label="Let it expire: {timerActionText(terms, name)}"
-          aria-describedby="{listId}-{i}"
-          onclick={() => onAct({ type: 'expire', timer: name })}
-        >
-          <Text value={timerActionText(terms, name)} />
-          <span id="{listId}-{i}" class="number soft">
-            <Text value="in {formatLatency(leftTicks)}" />
-          </span>
-        </button>
-      {/each}
-      {#if mayRetry}
-        <button
-          type="button"
-          aria-label="Let it expire: Send commands again"
-          onclick={() => onAct({ type: 'retry' })}
-        >
-          Send commands again <span class="soft">client</span>
-        </button>
-      {/if}
+    <div class="timers">
+      <Disclosure title="Timers" summary="press one, and it expires" isOpen={isStepping}>
+        <div class="stack tight">
+          {#each desk.timers as { name, leftTicks }, i (name)}
+            <button
+              type="button"
+              aria-label="Let it expire: {timerActionText(terms, name)}"
+              aria-describedby="{listId}-{i}"
+              onclick={() => onAct({ type: 'expire', timer: name })}
+            >
+              <Text value={timerActionText(terms, name)} />
+              <span id="{listId}-{i}" class="number soft">
+                <Text value="in {formatLatency(leftTicks)}" />
+              </span>
+            </button>
+          {/each}
+          {#if mayRetry}
+            <button
+              type="button"
+              aria-label="Let it expire: Send commands again"
+              onclick={() => onAct({ type: 'retry' })}
+            >
+              Send commands again <span class="soft">client</span>
+            </button>
+          {/if}
+        </div>
+      </Disclosure>
     </div>
   {/if}
   {#if earlier.length > 0}
@@ -176,7 +180,7 @@
   h3,
   p,
   .all,
-  .timers {
+  .timers .stack {
     padding: var(--s1) var(--s3);
   }
 
@@ -214,7 +218,7 @@
     text-align: left;
   }
 
-  .routine :global(.toggle) {
+  :is(.routine, .timers) :global(.toggle) {
     padding-inline: var(--s2);
   }
 </style>

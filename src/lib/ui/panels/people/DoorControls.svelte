@@ -107,13 +107,3 @@
     <p class="small soft">Newcomers then need your approval. You can undo the removal.</p>
   {/if}
 </section>
-
-<style>
-  section {
-    grid-template-columns: minmax(0, 1fr);
-  }
-
-  h3 {
-    font-size: var(--t-m);
-  }
-</style>

@@ -86,13 +86,3 @@
     <p class="small">The list is full. Withdraw a deputy before you add another one.</p>
   {/if}
 </section>
-
-<style>
-  section {
-    grid-template-columns: minmax(0, 1fr);
-  }
-
-  h3 {
-    font-size: var(--t-m);
-  }
-</style>

@@ -110,19 +110,6 @@
 </section>
 
 <style>
-  section {
-    grid-template-columns: minmax(0, 1fr);
-  }
-
-  h3 {
-    font-size: var(--t-m);
-  }
-
-  h3 span {
-    margin-left: var(--s1);
-    font-weight: var(--regular);
-  }
-
   [role='status']:empty {
     display: none;
   }

@@ -75,89 +75,98 @@
 {/snippet}
 
 <Sheet title="People" {onClose} wide>
-  <div class="all">
-    <button class={{ primary: isBlank }} type="button" onclick={() => actions.blankWall(!isBlank)}>
-      <Icon name="screen" /><Text value={isBlank ? 'Show the wall' : 'Blank the wall'} />
-    </button>
-    {#if !isDrawnForGood}
+  <div class="people">
+    <div class="all">
       <button
-        class={{ primary: isDrawn }}
+        class={{ primary: isBlank }}
         type="button"
-        onclick={() => actions.drawNames(!isDrawn)}
+        onclick={() => actions.blankWall(!isBlank)}
       >
-        <Icon name="epoch" /><Text value={isDrawn ? 'Show typed names' : 'Draw all names'} />
+        <Icon name="screen" /><Text value={isBlank ? 'Show the wall' : 'Blank the wall'} />
       </button>
-    {/if}
-    {#if view.door?.mayCallRoll}
-      <button
-        type="button"
-        disabled={view.rollCall !== null}
-        aria-describedby="people-roll-call"
-        onclick={callRoll}
-      >
-        <Icon name="groups" />Start a roll call
-      </button>
-      <p id="people-roll-call" class="small soft">
-        Against a script: keeps only the people who type a code from the wall.
-      </p>
-    {/if}
-    {#if isOnWall}
-      <label class="checkable">
-        <input type="checkbox" bind:checked={isInFull} />
-        Show names and values in full. The hall may see this screen.
-      </label>
-    {/if}
-  </div>
-  {#if returners.length > 0}<ReturningMembers {returners} {actions} {displayName} />{/if}
-  {#if view.door && hadRemoved}<RemovedGuests door={view.door} {actions} />{/if}
-  {#if !isHallLast}{@render hallGuests()}{/if}
-  <div class="columns">
-    <section class="stack" aria-labelledby="people-everybody">
-      <h3 id="people-everybody">
-        <Text value={hasHall ? 'Outside the hall' : 'Everybody'} />
-        <span class="soft number"><Text value={counts.join(', ')} /></span>
-      </h3>
-      <p class="small soft">Removal hides the name and all they wrote.</p>
-      {#if isDrawnForGood}
-        <p class="small soft">
-          You have renamed more people than this room can list, so it draws all other names from now
-          on.
+      {#if !isDrawnForGood}
+        <button
+          class={{ primary: isDrawn }}
+          type="button"
+          onclick={() => actions.drawNames(!isDrawn)}
+        >
+          <Icon name="epoch" /><Text value={isDrawn ? 'Show typed names' : 'Draw all names'} />
+        </button>
+      {/if}
+      {#if view.door?.mayCallRoll}
+        <button
+          type="button"
+          disabled={view.rollCall !== null}
+          aria-describedby="people-roll-call"
+          onclick={callRoll}
+        >
+          <Icon name="groups" />Start a roll call
+        </button>
+        <p id="people-roll-call" class="small soft">
+          Against a script: keeps only the people who type a code from the wall.
         </p>
       {/if}
-      <ul>
-        {#each rows as person (person.id)}
-          <PersonRow {person} move={moveOf(person)} {actions} isMasked={isMasked && !isDrawn} />
-        {/each}
-      </ul>
-      {#if problem}
-        <p class="small tone-fail" role="alert"><Text value={problem} /></p>
+      {#if isOnWall}
+        <label class="checkable">
+          <input type="checkbox" bind:checked={isInFull} />
+          Show names and values in full. The hall may see this screen.
+        </label>
       {/if}
-      <button
-        type="button"
-        disabled={view.bots.fullBecause !== null}
-        onclick={() => actions.addBots(1)}
-      >
-        <Icon name="bot" />Add a bot
-      </button>
-    </section>
-    <div class="more">
-      {#if view.header.epoch > 0}<RecentWrites {hidden} {actions} {isMasked} />{/if}
-      {#if view.door}
-        <div class={{ first: isApproving }}>
-          <DoorControls
-            door={view.door}
-            inHall={hall.guests}
-            {actions}
-            isMasked={isMasked && !isDrawn}
-          />
-        </div>
-        {#if !hadRemoved}<RemovedGuests door={view.door} {actions} />{/if}
-      {/if}
-      <FacilitatorList {view} {actions} {displayName} />
     </div>
+    {#if returners.length > 0}<ReturningMembers {returners} {actions} {displayName} />{/if}
+    {#if view.door && hadRemoved}<RemovedGuests door={view.door} {actions} />{/if}
+    {#if !isHallLast}{@render hallGuests()}{/if}
+    <div class="columns">
+      <section class="stack" aria-labelledby="people-everybody">
+        <h3 id="people-everybody">
+          <Text value={hasHall ? 'Outside the hall' : 'Everybody'} />
+          <span class="soft number"><Text value={counts.join(', ')} /></span>
+        </h3>
+        <p class="small soft">Removal hides the name and all they wrote.</p>
+        {#if isDrawnForGood}
+          <p class="small soft">
+            You have renamed more people than this room can list, so it draws all other names from
+            now on.
+          </p>
+        {/if}
+        <ul>
+          {#each rows as person (person.id)}
+            <PersonRow {person} move={moveOf(person)} {actions} isMasked={isMasked && !isDrawn} />
+          {/each}
+        </ul>
+        {#if problem}
+          <p class="small tone-fail" role="alert"><Text value={problem} /></p>
+        {/if}
+        <button
+          type="button"
+          disabled={view.bots.fullBecause !== null}
+          onclick={() => actions.addBots(1)}
+        >
+          <Icon name="bot" />Add a bot
+        </button>
+      </section>
+      <div class="more">
+        {#if view.header.epoch > 0}<RecentWrites {hidden} {actions} {isMasked} />{/if}
+        {#if view.door}
+          <div class={{ first: isApproving }}>
+            <DoorControls
+              door={view.door}
+              inHall={hall.guests}
+              {actions}
+              isMasked={isMasked && !isDrawn}
+            />
+          </div>
+          {#if !hadRemoved}<RemovedGuests door={view.door} {actions} />{/if}
+        {/if}
+        <FacilitatorList {view} {actions} {displayName} />
+      </div>
+    </div>
+    {#if isHallLast}{@render hallGuests()}{/if}
+    <GuideLink
+      to="security#if-somebody-disturbs-your-room"
+      title="If somebody disturbs your room"
+    />
   </div>
-  {#if isHallLast}{@render hallGuests()}{/if}
-  <GuideLink to="security#if-somebody-disturbs-your-room" title="If somebody disturbs your room" />
 </Sheet>
 
 <style>
@@ -181,11 +190,19 @@
     justify-self: start;
   }
 
-  h3 {
+  .people {
+    display: contents;
+  }
+
+  .people :global(section.stack) {
+    grid-template-columns: minmax(0, 1fr);
+  }
+
+  .people :global(h3) {
     font-size: var(--t-m);
   }
 
-  h3 span {
+  .people :global(h3 span.soft) {
     margin-left: var(--s1);
     font-weight: var(--regular);
   }

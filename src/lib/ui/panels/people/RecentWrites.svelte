@@ -89,10 +89,6 @@
 </section>
 
 <style>
-  h3 {
-    font-size: var(--t-m);
-  }
-
   .all {
     width: 100%;
   }

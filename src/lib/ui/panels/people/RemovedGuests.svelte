@@ -79,18 +79,3 @@
     {/if}
   </section>
 {/if}
-
-<style>
-  section {
-    grid-template-columns: minmax(0, 1fr);
-  }
-
-  h3 {
-    font-size: var(--t-m);
-  }
-
-  h3 span {
-    margin-left: var(--s1);
-    font-weight: var(--regular);
-  }
-</style>

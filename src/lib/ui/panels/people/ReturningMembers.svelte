@@ -37,10 +37,6 @@
 </section>
 
 <style>
-  h3 {
-    font-size: var(--t-m);
-  }
-
   li {
     flex-wrap: wrap;
   }

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { mapPeers } from '#protocols/shared/checking/desk-act.ts';
+import { lastActText } from '#ui/panels/desk/desk-text.ts';
+import { seatFixture } from '../../../cluster/model/fixtures.ts';
 import { describeDesk } from '#runtime/tab/describe-desk.ts';
 import { mapUntrustedText } from '#ui/cluster/model/untrusted/schema-walk.ts';
 import {
@@ -41,6 +43,7 @@ function open(cluster, machine, { id }) {
   return {
     row,
     act,
+    lastAct: () => lastActText(desk(), row(), nameOf),
     voters,
     wordPath: wordPathOf(opened, editor),
     preview: (changes) => previewOf(opened, draftOf(changes), editor),
@@ -145,7 +148,39 @@ describe('an edit at the desk', () => {
   });
 });
 
+test('a drop and a repeat say what they did, and a repeated message is no longer dropped', async () => {
+  const { cluster, row, lastAct } = await heldProposal('pbft', 'PRE-PREPARE');
+  // The core would send the message again within seconds.
+  const act = (command) => cluster.act(cluster.leader, command, 5);
+  const ids = [row().id];
+  act({ type: 'drop', ids });
+  expect([row().state, lastAct()]).toEqual(['dropped', 'Dropped for Ben, Cleo and Dan.']);
+  act({ type: 'repeat', ids });
+  act({ type: 'repeat', ids });
+  expect([row().state, lastAct()]).toEqual(['passed', 'Repeated to Ben, Cleo and Dan, 2 times.']);
+});
+
 describe('a reaction', () => {
+  test('names the command that was executed, which need not be that of the message', async () => {
+    const cluster = await deskCluster('raft');
+    const { leader, others } = cluster;
+    cluster.stopAt(leader, 'out', 'AppendEntries', 'Heartbeat');
+    cluster.write(leader, 'soup');
+    const row = cluster.state(leader).held.find(({ kind }) => kind === 'AppendEntries');
+    const held = open(cluster, leader, row);
+    const edited = [held.voters[others[0]]];
+    held.send(draftOf([number('leaderCommit', 9)], { original: [], edited }));
+    expect(held.reactions()).toEqual([expect.stringContaining('Then executed “soup”')]);
+  });
+
+  test('of a crashed receiver says that it is down', async () => {
+    const held = await heldProposal('pbft', 'PRE-PREPARE');
+    held.cluster.step({ type: 'crash', machine: 3, write: 'lost' });
+    held.send(draftOf([word('batch.0', 'sushi')]));
+    const seats = [seatFixture(3, { id: held.voters[3], condition: 'crashed' })];
+    expect(held.reactions({ seats })).toContain('Dan | unknown | sushi | It is down. | ');
+  });
+
   test('names only the conviction of the sender for this message', () => {
     const over = (accused, digest) => ({
       accused,

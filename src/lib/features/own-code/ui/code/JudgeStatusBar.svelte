@@ -8,7 +8,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { givenStagesOf } from './course/given-stages.ts';
-  import StatusIcon from './StatusIcon.svelte';
+  import StatusIcon from '#ui/base/kit/graphics/StatusIcon.svelte';
   import type { JudgeController } from './judge-controller.svelte.ts';
   import { describeJudgeState } from './judge-text.ts';
 
@@ -39,7 +39,7 @@
   class="bar surface row wrap loose {tone === 'plain' || tone === 'given' ? '' : `wash-${tone}`}"
 >
   <div class="said row loose" role="status">
-    <StatusIcon {tone} />
+    <StatusIcon status={tone} />
     <div>
       <p class="title">
         <strong><Text value={title} /></strong>

@@ -4,7 +4,7 @@
   import type { CodeDraft } from '#features/own-code/ui/editor/draft.svelte.ts';
   import { givenStagesOf, stagePassStatusOf } from './course/given-stages.ts';
   import { stageTexts } from './course/stage-texts.ts';
-  import StatusIcon from './StatusIcon.svelte';
+  import StatusIcon from '#ui/base/kit/graphics/StatusIcon.svelte';
   import type { JudgeState } from './judge-controller.svelte.ts';
   import { describeStageStatus } from './judge-text.ts';
 
@@ -30,7 +30,7 @@
         aria-current={stage === chosen ? 'step' : undefined}
         onclick={() => onChoose(stage)}
       >
-        <StatusIcon {tone} />
+        <StatusIcon status={tone} />
         <span class="words">
           <span>
             <Text value={stage} />

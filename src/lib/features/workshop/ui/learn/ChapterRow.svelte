@@ -6,7 +6,7 @@
   import type { Chapter } from './contents.ts';
   import type { CourseProgress } from './progress.ts';
   import { lessonAddress, lessonCompletionOf } from './completion.ts';
-  import CompletionIcon from './CompletionIcon.svelte';
+  import StatusIcon from '#ui/base/kit/graphics/StatusIcon.svelte';
 
   /** One chapter: its lessons, and below them links to its protocols and to things to explore. */
   interface Props {
@@ -37,7 +37,7 @@
     {#each lessons as lesson (lesson.id)}
       <li>
         <a href={lessonAddress(lesson)} aria-current={lesson === next ? 'step' : undefined}>
-          <CompletionIcon completion={lessonCompletionOf(lesson, progress)} />
+          <StatusIcon status={lessonCompletionOf(lesson, progress)} />
           <span class="words">
             <strong><Text value={lesson.title} /></strong>
             <span><Text value={detailsOf(lesson)} /></span>

@@ -6,7 +6,7 @@
   import { shortPathEntries } from './contents.ts';
   import type { CourseProgress } from './progress.ts';
   import { lessonAddress, lessonCompletionOf } from './completion.ts';
-  import CompletionIcon from './CompletionIcon.svelte';
+  import StatusIcon from '#ui/base/kit/graphics/StatusIcon.svelte';
 
   /** Shows the short path (the introductory lessons) along a progress line. It highlights `next` if that is one of them. */
   const { progress, next }: { progress: CourseProgress; next: Lesson | null } = $props();
@@ -27,7 +27,7 @@
       <li class={{ done: completion === 'done' }}>
         <a href={lessonAddress(lesson)} aria-current={lesson === next ? 'step' : undefined}>
           <span class="sketch"><ClusterSketch {sketch} size={100} /></span>
-          <span class="stop"><CompletionIcon {completion} /></span>
+          <span class="stop"><StatusIcon status={completion} /></span>
           <span class="words">
             <strong><Text value={lesson.title} /></strong>
             <span class="small"><Text value={lesson.subject} /></span>

@@ -13,6 +13,10 @@
   const shows = (mark: LegendMark): boolean => only?.has(mark) ?? true;
   const room = getRoomProtocol();
   const { terms, instances, isUnordered } = $derived(room.screen);
+  const cuts = [
+    { mark: 'cut', x: 24, words: 'Link cut both ways' },
+    { mark: 'one way', x: 28, words: 'Link cut in this direction only' },
+  ] as const;
 </script>
 
 {#snippet entry(decision: string | null | undefined, border: 'solid' | 'dashed')}
@@ -50,24 +54,15 @@
       <Text value={dot.meaning} />
     </li>
   {/each}
-  {#if shows('cut')}
+  {#each cuts.filter(({ mark }) => shows(mark)) as { mark, x, words } (mark)}
     <li>
       <svg viewBox="0 0 48 24" aria-hidden="true">
         <path class="cut" d="M2 12H46" />
-        <g transform="translate(24 12)"><CutMark /></g>
+        <g transform="translate({x} 12)"><CutMark isOneWay={mark === 'one way'} /></g>
       </svg>
-      <Text value="Link cut both ways" />
+      <Text value={words} />
     </li>
-  {/if}
-  {#if shows('one way')}
-    <li>
-      <svg viewBox="0 0 48 24" aria-hidden="true">
-        <path class="cut" d="M2 12H46" />
-        <g transform="translate(28 12)"><CutMark isOneWay /></g>
-      </svg>
-      <Text value="Link cut in this direction only" />
-    </li>
-  {/if}
+  {/each}
   {#if shows('disturbed')}
     <li>
       <svg viewBox="0 0 48 24" aria-hidden="true"><path class="disturbed" d="M3 12H46" /></svg>

@@ -64,7 +64,7 @@
     {#each acts as act (act)}
       <button
         type="button"
-        class={{ primary: act === 'deliver' && !send?.isReady }}
+        class={{ primary: act === 'deliver' && !send?.isReady && !remark }}
         onclick={() => onAct({ type: act, ids: [row.id] })}
       >
         <Text value={act === 'deliver' && row.direction === 'out' ? 'Send' : labels[act]} />

@@ -66,7 +66,8 @@
   const opened = $derived.by(steady(() => (desk?.opened?.id === id ? desk.opened : null)));
   const editor = $derived({ protocol, self, voters });
   const sender = $derived(direction === 'in' ? (row.peers[0] ?? self) : self);
-  const nameOf = (member: ReplicaId) => (member === self ? 'you' : people.nameOf(member));
+  const nameOf = (member: ReplicaId) =>
+    people.isSelf(self) && member === self ? 'you' : people.nameOf(member);
   const digests = $derived.by(steady(() => desk?.digests ?? []));
   const reader: MessageReader = $derived({
     nameOf,

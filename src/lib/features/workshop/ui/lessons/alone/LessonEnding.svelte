@@ -3,7 +3,7 @@
   import { isOnShortPath, shortPathLessons } from '#features/workshop/ui/learn/course.ts';
   import { lessons } from '#features/workshop/lessons/content/index.ts';
   import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-  import CompletionIcon from '#features/workshop/ui/learn/CompletionIcon.svelte';
+  import StatusIcon from '#ui/base/kit/graphics/StatusIcon.svelte';
 
   /** Shown below the verdict of a lesson played alone: the course progress, the next lesson, and a link to more. */
   interface Props {
@@ -22,7 +22,7 @@
 </script>
 
 <div class="surface row loose wrap">
-  <CompletionIcon completion="done" />
+  <StatusIcon status="done" />
   <p>
     <strong><Text value="You have finished {count}." /></strong>
     {#if next}

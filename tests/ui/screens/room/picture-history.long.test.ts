@@ -60,6 +60,14 @@ describe('the history of a screen', () => {
   });
 });
 
+test('the first picture of an epoch has no message of the one before', () => {
+  const history = new PictureHistory();
+  const room = busyRoomPicture(1);
+  history.keep({ ...room, flights: [{ id: 1 }] }, 1_000, {}, []);
+  history.keep({ ...room, flights: [], header: { ...room.header, epoch: 9 } }, 2_000, {}, []);
+  expect(stagePictureAt(history.filteredBy(unfiltered), 2_000).flights).toEqual([]);
+});
+
 test('equal parts of pictures are one object', () => {
   const sharing = new ObjectInterner();
   const [a, b] = [busyRoomPicture(7), busyRoomPicture(7)].map((view) => sharing.share(view.seats));

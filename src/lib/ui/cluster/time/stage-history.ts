@@ -143,8 +143,10 @@ function heardLater(moments: readonly HistoryMoment[], seat: SeatView, time: num
 
 /** Merges the messages of neighbouring pictures, because each has only those in flight when it was drawn. */
 function flightsAround({ moments }: StageHistory, index: number): readonly InFlightMessage[] {
-  const near = moments.slice(Math.max(0, index - 1), index + 2);
-  const flights = near.flatMap(({ picture }) => picture.flights);
+  const epoch = moments[index]?.picture.header.epoch;
+  const flights = moments
+    .slice(Math.max(0, index - 1), index + 2)
+    .flatMap(({ picture }) => (picture.header.epoch === epoch ? picture.flights : []));
   return [...new Map(flights.map((flight) => [flight.id, flight])).values()];
 }
 

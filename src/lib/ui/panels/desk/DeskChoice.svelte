@@ -20,7 +20,7 @@
 </script>
 
 {#if seats.length > 1 || children}
-  <div class="tools">
+  <div class="tools row">
     <div class="replicas">
       <SegmentedControl
         label="Whose messages"
@@ -37,8 +37,7 @@
   .tools {
     --touch: 32px;
 
-    display: flex;
-    gap: var(--s2);
+    align-items: start;
     padding: 0 var(--s2) var(--s1) var(--s3);
   }
 

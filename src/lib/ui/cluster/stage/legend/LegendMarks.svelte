@@ -28,7 +28,7 @@
   </span>
 {/snippet}
 
-<ul>
+<ul class="small">
   {#each
     terms.dotLegend.filter(({ shape, heavy }) =>
       shows(`dot ${shape} ${heavy}`),
@@ -118,7 +118,6 @@
     align-items: center;
     gap: var(--s3);
     min-height: 36px;
-    font-size: var(--t-s);
     line-height: 1.3;
   }
 

@@ -138,7 +138,7 @@
       face = sample,
     } (words)
   }
-    <li class="row loose">
+    <li class="row loose small">
       <span class="sign">
         <RingNode
           {seat}
@@ -167,7 +167,6 @@
 
   li {
     min-height: 48px;
-    font-size: var(--t-s);
     line-height: 1.3;
   }
 

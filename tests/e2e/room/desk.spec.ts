@@ -56,8 +56,14 @@ test('a Raft leader forks the log, with ten seconds for its edit, and an old ter
   await openDesk(page);
   await press(deskOn(page).getByRole('button', { name: /routine message/ }));
   await stopAt(page, 'outgoing AppendEntries');
+  // A newly held message comes to the front, and its draft outlasts a look at another row.
+  await openRow(page, 'Heartbeat', 'to ');
   await press(soupButton(page));
+  await expect(openMessageOn(page)).toContainText('held');
   await wordFieldOn(page).fill('sushi');
+  await openRow(page, 'Heartbeat', 'to ');
+  await press(buttonNamed(page, '1 held'));
+  await expect(wordFieldOn(page)).toHaveValue('sushi');
   await expect(deskOn(page)).toContainText('The clocks are stopped.');
   await page.waitForTimeout(10_000);
   await press(sendButtonOn(page));

@@ -82,7 +82,9 @@
     {/if}
     {#if isCoarse}<span class="remark">A large room: you see only some messages.</span>{/if}
     {#if hasEarlier}
-      <span class="remark">Moments before the reload: save the run under Room, Recording.</span>
+      <span class="remark">
+        Moments before the reload are in the saved run: see Room, Recording.
+      </span>
     {/if}
   </p>
   {#if past && header?.facilitator}
@@ -123,8 +125,8 @@
     display: block;
   }
 
-  b {
-    font-weight: var(--bold);
+  .has-note {
+    flex-basis: 17em;
   }
 
   button {
@@ -166,7 +168,8 @@
       flex: none;
     }
 
-    p {
+    p,
+    .has-note {
       flex: 0 0 9em;
       font-size: 11px;
       line-height: 1.1;

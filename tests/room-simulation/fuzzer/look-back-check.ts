@@ -36,13 +36,14 @@ export function panelTextsOf(screen: RoomScreen, at: number | null): PanelTexts 
   // The chart has grown since the screen has drawn it.
   const drawn = view.steps && stepsShownAt(view.steps, timeTravel.history.now);
   const moment = shownMomentOf({ ...view, steps: drawn }, timeTravel);
+  // Times of day come from the real clock, so they may round either way.
   const textOf = (Part, props): string =>
     renderToText(InScreen, {
       Part,
       props,
       protocol: moment.header.protocol,
       screen: { timeTravel, filterText, peopleDirectory },
-    });
+    }).replaceAll(/\d\d:\d\d:\d\d/g, '');
   // The panels leave out their acts, and the check of the clients' history, if the view has another epoch.
   const details = { moment, view: { ...view, header: { ...view.header, epoch: -1 } }, actions: {} };
   const snippets = { seatActions: nothing, memberChoice: nothing, files: nothing };
@@ -123,7 +124,11 @@ export class LookBackCheck {
     if (!isOpen || !isKept || moderationOf(screen, seats) !== moderation) return;
     this.compared++;
     const fail = (panel: Panel, then: string, now: string): never => {
-      throw new RoomFailure('look back', `${name}’s ${panel} said “${then}”\nand says “${now}”`);
+      const same = then.split('').findIndex((letter, i) => letter !== now[i]);
+      const [one, other] = [then, now].map((text) =>
+        text.slice(Math.max(0, same - 80)).slice(0, 240),
+      );
+      throw new RoomFailure('look back', `${name}’s ${panel} said “${one}”\nand says “${other}”`);
     };
     const listed = new Set(sentencesAt(screen, at));
     const lost = sentences.find((sentence) => !listed.has(sentence));

@@ -79,14 +79,14 @@
     }),
   );
 
+  /** The diagram of a past moment ends before later arrivals. */
+  const isKnown = (point: SpaceTimePoint | undefined): point is SpaceTimePoint =>
+    point !== undefined && point.id <= (steps.chart.points.at(-1)?.id ?? 0);
   const arrows = $derived(
-    points.flatMap((point) => {
-      const arriving = point.cause && point.event?.cause.type === 'receive' ? [point] : [];
-      const below = point.sent.flatMap(({ arrived }) =>
-        arrived && arrived.row > last ? [arrived] : [],
-      );
-      return [...arriving, ...below];
-    }),
+    points.flatMap((point) => [
+      ...(point.cause && point.event?.cause.type === 'receive' ? [point] : []),
+      ...point.sent.flatMap(({ arrived: to }) => (isKnown(to) && to.row > last ? to : [])),
+    ]),
   );
   const answers = (point: SpaceTimePoint) =>
     point.event?.cause.type === 'receive' && point.event.cause.message.shape !== 'request';
@@ -94,7 +94,7 @@
   const lost = $derived(
     points.flatMap((point) =>
       point.sent
-        .filter(({ arrived, message }) => !arrived && message.heavy)
+        .filter(({ arrived, message }) => !isKnown(arrived) && message.heavy)
         .map(({ to }) => ({ point, to })),
     ),
   );

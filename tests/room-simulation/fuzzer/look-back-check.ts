@@ -4,7 +4,11 @@
  */
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import Headline from '#ui/cluster/headline/Headline.svelte';
-import { linesShownAt } from '#ui/cluster/model/events/event-log.ts';
+import {
+  isEventLogFull,
+  linesShownAt,
+  type EventLogLine,
+} from '#ui/cluster/model/events/event-log.ts';
 import { stepsShownAt } from '#ui/cluster/model/events/space-time-chart.ts';
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import { inspectorTabs, type InspectorTab } from '#ui/panels/inspector/inspector-state.svelte.ts';
@@ -43,7 +47,7 @@ export function panelTextsOf(screen: RoomScreen, at: number | null): PanelTexts 
       props,
       protocol: moment.header.protocol,
       screen: { timeTravel, filterText, peopleDirectory },
-    }).replaceAll(/\d\d:\d\d:\d\d/g, '');
+    }).replaceAll(/\d\d:\d\d:\d\d /g, '');
   // The panels leave out their acts, and the check of the clients' history, if the view has another epoch.
   const details = { moment, view: { ...view, header: { ...view.header, epoch: -1 } }, actions: {} };
   const snippets = { seatActions: nothing, memberChoice: nothing, files: nothing };
@@ -64,16 +68,27 @@ export function panelTextsOf(screen: RoomScreen, at: number | null): PanelTexts 
   };
 }
 
-/** The sentences that the list of events has at `at`. The list itself is shorter in the past, and gets late events. */
-const sentencesAt = ({ view }: RoomScreen, at: number): string[] =>
-  linesShownAt(view.events, at).map(({ text }) => text);
+/**
+ * A line that the list of events had at `at`, and lacks in the past. The list itself is shorter there, and gets late
+ * events. A line may be reworded by a new name or a confirmation, and forgotten with its reporter or in a full list.
+ */
+function lostLineOf({ screen: { view }, at, events }: Note): EventLogLine | undefined {
+  const shown = linesShownAt(view.events, at);
+  const ids = new Set(shown.map(({ id }) => id));
+  const mayBeGone = ({ id, reportedBy }: EventLogLine): boolean =>
+    (reportedBy || isEventLogFull(view.events)) && !view.events.some((line) => line.id === id);
+  return events.find(
+    (line) =>
+      !ids.has(line.id) && !shown.some(({ text }) => text === line.text) && !mayBeGone(line),
+  );
+}
 
 /** What changes the past on purpose: a new name, and a facilitator's removal of a text or of a member. */
 function moderationOf({ session, view }: RoomScreen, seats = view.seats): string {
   const { moderation } = session;
-  const { hidden, removed } = moderation.rules;
+  const { hidden, removed, hasRemoved } = moderation.rules;
   const names = seats.map(({ id }) => moderation.nameOf(id));
-  return JSON.stringify([hidden, [...removed], [...moderation.verdicts], names]);
+  return JSON.stringify([hidden, hasRemoved, [...removed], [...moderation.verdicts], names]);
 }
 
 interface Note {
@@ -83,7 +98,7 @@ interface Note {
   readonly seats: RoomScreen['view']['seats'];
   readonly moderation: string;
   readonly texts: PanelTexts;
-  readonly sentences: readonly string[];
+  readonly events: readonly EventLogLine[];
 }
 
 export class LookBackCheck {
@@ -109,7 +124,7 @@ export class LookBackCheck {
       seats: view.seats,
       moderation: moderationOf(screen),
       texts: panelTextsOf(screen, null),
-      sentences: sentencesAt(screen, Infinity),
+      events: view.events,
     });
   }
 
@@ -118,9 +133,11 @@ export class LookBackCheck {
   }
 
   #compare(note: Note): void {
-    const { name, screen, at, seats, moderation, texts, sentences } = note;
+    const { name, screen, at, seats, moderation, texts } = note;
     const isOpen = this.#room.people.some((person) => person.screen === screen);
-    const isKept = screen.timeTravel.run.moments.some((moment) => moment.at === at);
+    const kept = screen.timeTravel.run.moments.find((moment) => moment.at === at)?.picture;
+    // The screen may have drawn a seat once more after its removal.
+    const isKept = kept?.seats.every(({ name }, i) => name === seats[i].name);
     if (!isOpen || !isKept || moderationOf(screen, seats) !== moderation) return;
     this.compared++;
     const fail = (panel: Panel, then: string, now: string): never => {
@@ -130,9 +147,8 @@ export class LookBackCheck {
       );
       throw new RoomFailure('look back', `${name}’s ${panel} said “${one}”\nand says “${other}”`);
     };
-    const listed = new Set(sentencesAt(screen, at));
-    const lost = sentences.find((sentence) => !listed.has(sentence));
-    if (lost) fail('Events', lost, '');
+    const lost = lostLineOf(note);
+    if (lost) fail('Events', lost.text, '');
     const past = panelTextsOf(screen, at);
     for (const panel of Object.keys(texts) as Panel[]) {
       if (panel === 'Events' || (panel === 'headline' && ageOf(note) > wholeHistoryMs)) continue;

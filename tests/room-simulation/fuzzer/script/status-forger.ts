@@ -103,7 +103,7 @@ export class StatusForger {
       lies: true,
       says: seat % 2,
     }));
-    const id = real?.setting.cluster ?? 'f'.repeat(16);
+    const id = real?.run?.setting.cluster ?? 'f'.repeat(16);
     const harm = this.#random.pick(['forked', 'stopped', null] as const);
     const told = [0, 1] as const;
     return {

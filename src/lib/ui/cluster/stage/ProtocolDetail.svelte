@@ -12,6 +12,7 @@
     readonly isSaved?: boolean;
   }
   const { load, of, isSaved = false }: Props = $props();
+  const wantedSlot = $derived(of.slot);
   const timeTravel = getTimeTravel();
 </script>
 
@@ -21,7 +22,7 @@
     <ErrorBoundary>
       <Detail
         seats={of.seats}
-        wantedSlot={of.slot}
+        {wantedSlot}
         switches={of.header.switches}
         time={timeTravel()}
         {isSaved}

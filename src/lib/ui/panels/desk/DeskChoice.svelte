@@ -43,7 +43,6 @@
 
   .replicas {
     flex: 1 1 auto;
-    min-width: 0;
     overflow-x: auto;
     scrollbar-width: thin;
   }

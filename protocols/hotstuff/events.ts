@@ -103,7 +103,7 @@ const eventSpecs = {
       by: oneOfField({ certificate: null, timeouts: 'a quorum gave up the previous view' }),
     },
     'View {view} begins[ with {leader} as its leader]: {by}',
-    { dedupeFields: ['view'], rule: 'C20' },
+    { dedupeFields: ['view'], rule: 'C20', endsLeaderChange: true },
   ),
   timedOut: event(
     'election',

@@ -11,7 +11,7 @@ import { storeEvents, type StoreNote } from './events.ts';
 import { messageSchema, type StoreMessage } from './messages.ts';
 import { majoritiesSwitch, quorumOf } from './rules.ts';
 import { heartbeatTimer, type StoreState } from './state.ts';
-import { counts, detailSchema, summarize, summarizeMessage } from './summary.ts';
+import { counts, detailSchema, summarize, summarizeMessage, type StoreDetail } from './summary.ts';
 
 function describeSize(n: number, switches?: readonly string[]): FaultToleranceInfo {
   const quorum = quorumOf(n, switches);
@@ -64,6 +64,8 @@ export const noConsensusOutline: BuiltInOutline<StoreMessage, StoreState, StoreN
     'For data that needs no single order. Both sides of a partition answer, and a write can be lost.',
   terms,
   isUnordered: true,
+  lostWritesIn: ({ detail }) =>
+    (detail as StoreDetail | undefined)?.losses.map(({ loser }) => loser) ?? [],
   timing: 'asynchronous',
   version: 1,
   message: messageSchema,

@@ -100,7 +100,7 @@ const events = {
       }),
     },
     '{who} begins round {round} of height {height}, with {proposer} as its proposer: {reason}',
-    { rule: { undecided: 'TM10', 'others-ahead': 'TM12' } },
+    { rule: { undecided: 'TM10', 'others-ahead': 'TM12' }, endsLeaderChange: true },
   ),
   voteIgnored: event(
     'warning',

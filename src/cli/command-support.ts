@@ -2,6 +2,7 @@
 import { accessSync, closeSync, constants, openSync, rmSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { Worker } from 'node:worker_threads';
+import { escapeUnprintable } from '#protocols/shared/contract/display/words.ts';
 import { OverBudgetError } from '#runtime/budget/limits.ts';
 import type { JobThreadMessage, JobThread } from '#runtime/budget/supervisor.ts';
 import type { TimeSource } from '#runtime/budget/time-budget.ts';
@@ -15,16 +16,8 @@ export class BadArgumentsError extends Error {}
 export const isInputError = (error: unknown): boolean =>
   [BadArgumentsError, OverBudgetError, FileContentError].some((type) => error instanceof type);
 
-/** Characters that could move a terminal's cursor, forge a line of output, or reverse the text direction. */
-const unprintable = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 /** An error message may quote an untrusted file, so its length is limited. */
 const errorCharactersMax = 1_000;
-
-const escaped = (character: string): string =>
-  `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-
-/** Escapes control characters with JSON's syntax, so a line of JSON still parses to the same value. */
-export const escapeUnprintable = (line: string): string => line.replace(unprintable, escaped);
 
 const progress = new ProgressLine(process.stderr);
 

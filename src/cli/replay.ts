@@ -4,8 +4,10 @@ import {
   printLine,
   showPercent,
   createThreadStarter,
+  ensureWritable,
 } from './command-support.ts';
 import { withFile } from './read-file.ts';
+import { describeRun } from './run-timeline.ts';
 import { computeCodeVersion } from '#runtime/replay/code-version.ts';
 import type { ForeignCodeMode, ReplayJobResult } from '#runtime/replay/jobs.ts';
 import { superviseReplay } from '#runtime/replay/supervised-replay.ts';
@@ -15,7 +17,8 @@ import { codeVersion } from '#runtime/room/recording/saved-run-format.ts';
 import { isInstalled } from '#signaling/invocation.ts';
 
 /** Replays the saved run in the file `name`, prints the report, and returns the exit status. */
-export async function runReplayCommand(name: string): Promise<number> {
+export async function runReplayCommand(name: string, historyFile?: string): Promise<number> {
+  if (historyFile !== undefined) ensureWritable(historyFile);
   const file = await withFile(name, readRunFile);
   const code = isInstalled ? codeVersion : computeCodeVersion();
   const start = createThreadStarter(
@@ -30,6 +33,7 @@ export async function runReplayCommand(name: string): Promise<number> {
   // Students' code needs larger budgets, so only a run that contains such code is replayed with them.
   const plain = await play('skip');
   const { report } = plain.hasForeignCode ? await play('run') : plain;
+  for (const line of await describeRun(file, plain.skipped, historyFile)) printLine(line);
   for (const line of reportOf(report)) printLine(line);
   return { equal: 0, different: 1, 'not replayed': 2 }[report.state];
 }

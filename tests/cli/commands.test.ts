@@ -1,11 +1,11 @@
 /** The commands answer a stranger's file with one sentence: no stack trace, and no control character. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
-import { escapeUnprintable } from '#cli/command-support.ts';
+import { escapeUnprintable } from '#protocols/shared/contract/display/words.ts';
 import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import type { RecordedIncarnation } from '../protocols/fixtures/recordings.ts';
 import {
@@ -21,6 +21,7 @@ import {
   scriptWithPast,
 } from '../runtime/budget/hostile-scripts.ts';
 import { isFullSize, bySuiteSize } from '../setup/suite-size.ts';
+import { readFixture } from '../formats/releases.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'budget-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -96,7 +97,7 @@ if (isFullSize) {
     const step = toJsonLine({ type: 'step', at: 0, event: endlessLoopEvent, effects: [] });
     const hostile = { ...eve, text: `${eve.text.split('\n')[0]}\n${step}` };
     const { lines } = command('replay', await savedRunFileOf('multipaxos', [ana, hostile, ben]));
-    expect(lines).toEqual([
+    expect(lines.slice(-4)).toEqual([
       expect.stringMatching(/^Replica 0.*all equal/),
       expect.stringMatching(/^Replica 1.*one of them does not end/),
       expect.stringMatching(/^Replica 2.*all equal/),
@@ -104,6 +105,23 @@ if (isFullSize) {
     ]);
   });
 }
+
+test('replay prints the chapters of a run, and saves its history for Jepsen', () => {
+  const history = join(folder, 'history.edn');
+  const { lines, status } = command(
+    'replay',
+    readFixture('operations/pbft.run.gz'),
+    '--history',
+    history,
+  );
+  expect(status).toBe(0);
+  expect(lines).toContain(
+    ' 0:01  Outage, 2.8 s. Ana has crashed. Ana was the primary. 2 operations waited',
+  );
+  const events = readFileSync(history, 'utf8').trimEnd().split('\n');
+  expect(events).toHaveLength(8);
+  expect(events.at(-1)).toContain(':type :ok, :f :read, :value ["lunch" "rice"]');
+});
 
 test('[T9] control characters are written out, and a line of JSON keeps its value', () => {
   const hostile = '\x1b[2J\r\x9b\x7f\u202e\u2028';

@@ -5,7 +5,7 @@ import { afterAll, expect, test, vi } from 'vitest';
 import { runSimulateCommand } from '#cli/simulate.ts';
 import type { SimulateOptions } from '#cli/simulation/arguments.ts';
 import type { WrittenHistory } from '#cli/simulation/history-file.ts';
-import { formatJepsenHistory, type StoreCall } from '#cli/simulation/jepsen-history.ts';
+import { formatJepsenHistory, type StoreCall } from '#runtime/cluster/jepsen-history.ts';
 import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Result, ResultError } from '#protocols/shared/contract/service/client.ts';
 import type { StoreCommand } from '#protocols/shared/contract/service/commands.ts';

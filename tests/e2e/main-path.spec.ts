@@ -39,6 +39,7 @@ import {
 } from './helpers/room.ts';
 import { expectNodeStatus, readMemberId, quorumLine } from './helpers/screen.ts';
 import { isFullSize } from '../setup/suite-size.ts';
+import { chaptersOn, closeTimeline, openTimeline, operationOn } from './helpers/timeline.ts';
 
 // Each worker opens one room, for half of the tests.
 test.describe.configure({ mode: 'parallel' });
@@ -72,6 +73,15 @@ for (const { protocol, profile, leaderOf } of [
       if (isFullSize) await expectControlsVisible(crashed.page, crashedReplicaButtonLabels);
       await expectCommandDone(tabAt(rest, 0).page, during);
       await waitCommitted(rest, 'during', protocol);
+      for (const { page } of isFullSize && protocol !== 'hotstuff' ? rest.slice(0, 2) : []) {
+        await openTimeline(page);
+        await expect(chaptersOn(page)).toContainText(
+          new RegExp(`Outage.*${crashed.name}. has crashed`, 's'),
+        );
+        await press(page.getByRole('button', { name: during }));
+        await expect(operationOn(page)).toContainText('commit');
+        await closeTimeline(page);
+      }
 
       await press(controlButton(crashed.page, 'Restart'));
       await waitCommitted([crashed], 'during', protocol);

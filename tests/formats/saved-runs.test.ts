@@ -1,4 +1,6 @@
 /** The saved runs of earlier releases show all that they hold, also when the cores have changed. */
+import 'fake-indexeddb/auto';
+import { openDB } from 'idb';
 import { expect, test } from 'vitest';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { isForked } from '#runtime/cluster/seat-view.ts';
@@ -18,8 +20,16 @@ import {
   expectedOf,
   fixturePaths,
   readFixture,
+  readJsonFixture,
   shiftProtocolVersion,
 } from './releases.ts';
+import { messagesSentIn } from '#runtime/cluster/cluster-model.ts';
+import { tabStorage } from '#runtime/platform/site-data.ts';
+import { dropPlayedFile, playedFile } from '#ui/base/work/played-file.ts';
+import { chaptersOf } from '#ui/cluster/timeline/chapters.ts';
+import { explanationOf } from '#ui/cluster/timeline/explanation.ts';
+import { timelineOf } from '#ui/cluster/timeline/timeline.ts';
+import { wordingOf } from '#ui/cluster/timeline/wording.ts';
 
 interface Expected {
   readonly format: number;
@@ -68,12 +78,12 @@ function endOf({ moments }: StageHistory) {
 }
 
 /** What needs no core, at any time of the run. */
-function storyOf({ moments, events }: StageHistory) {
+function storyOf({ moments, events, timeline }: StageHistory) {
   const pictures = moments.map(({ picture }) => picture);
   const flights = pictures.flatMap(({ flights }) => flights);
   const seats = pictures.flatMap(({ seats }) => seats);
   return {
-    sent: moments.at(-1)?.sent,
+    sent: timeline.epochs.map(({ cluster }) => messagesSentIn(cluster)),
     messages: new Set(
       flights.map(({ message, lost }) => `${message.name} ${message.shape} ${lost}`),
     ),
@@ -203,4 +213,52 @@ test('a message is drawn as lost if its receiver’s recording goes on without i
   const lost = moments.flatMap(({ picture }) => picture.flights).filter(({ lost }) => lost);
   const receivers = seats.filter(({ id }) => lost.some(({ to }) => to === id));
   expect(receivers.map(({ name }) => name)).toEqual(['Cleo']);
+});
+
+/** The chapters and the operations of a run, in words. */
+async function timelineIn(path: string) {
+  const isOld = oldRuns.includes(path);
+  const file = await readRun(path);
+  const run = isOld ? (await open(path)).run : await playSavedRun(file, null, () => undefined);
+  const timeline = timelineOf(run.timeline, Infinity);
+  const wording = { ...wordingOf(run.timeline), nameOf: run.timeline.source.name };
+  const explanations = timeline.epochs.flatMap((epoch) =>
+    epoch.operations.map((one) => explanationOf(epoch, one, wording)),
+  );
+  return {
+    chapters: chaptersOf(timeline, wording).map(({ title }) => title),
+    operations: explanations
+      .map(({ title }) => title.replaceAll(/[\u2066-\u2069]/g, ''))
+      .toSorted(),
+  };
+}
+
+test('a run with operations shows those and the chapters that the live screen showed', async () => {
+  const { chapters, operations } = expectedOf('operations/pbft.run.gz');
+  expect(await timelineIn('operations/pbft.run.gz')).toEqual({
+    chapters,
+    operations: operations.toSorted(),
+  });
+});
+
+test.each([
+  ['0.6.0/pbft.run.gz', ['Cluster 1: PBFT', 'Conviction']],
+  ['0.7.0/moderated.run.gz', ['Cluster 1: PBFT', 'Partition']],
+  ['record-5/raft.run.gz', ['Cluster 1: Raft', 'Partition', 'Fork']],
+])('%s has no operations of all clients, and shows its chapters', async (path, chapters) => {
+  expect((await timelineIn(path)).chapters).toEqual(chapters);
+});
+
+test('the run that a tab played before its reload opens again', async () => {
+  const { sessionStorage, database } = readJsonFixture('operations/played-run.json');
+  const { name, version, store, key, value } = database;
+  const bytes = new Uint8Array(readFixture(value.bytesOf)).buffer;
+  const db = await openDB(name, version, { upgrade: (one) => void one.createObjectStore(store) });
+  await db.put(store, { name: value.name, bytes }, key);
+  db.close();
+  for (const [name, text] of Object.entries(sessionStorage)) tabStorage.set(name, text);
+  const file = present(await playedFile());
+  expect([file.name, await file.arrayBuffer()]).toEqual([value.name, bytes]);
+  await dropPlayedFile();
+  expect(await playedFile()).toBeNull();
 });

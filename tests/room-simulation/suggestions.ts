@@ -7,7 +7,7 @@ import { present } from '../setup/present.ts';
 import type { Person } from './person.ts';
 import type { SimulatedRoom } from './simulated-room.ts';
 
-/** Presses the button of the suggestion. If that opens the sheet of lies, it also presses *Start lying*. */
+/** Presses the button of the suggestion. If that opens the sheet of lies, it also presses *Start lying*. It closes a timeline again. */
 export async function followSuggestion(
   room: SimulatedRoom,
   visitor: Person,
@@ -15,6 +15,7 @@ export async function followSuggestion(
 ): Promise<void> {
   const screen = present(visitor.screen);
   let lying: Promise<void> | undefined;
+  let closing: Promise<null> | undefined;
   const actions: SuggestionActions = {
     ...screen.facilitatorActions,
     ...screen.deskActions,
@@ -31,9 +32,14 @@ export async function followSuggestion(
       actions.actAtDesk({ type: 'stopAt', kinds });
     },
     openInvitation: () => undefined,
+    openTimeline() {
+      screen.timeTravel.openTimeline();
+      closing = room.pass(1_000).then(() => (screen.timeTravel.timeline = null));
+    },
   };
   present(visitor.view?.suggestion?.[which]).press(actions);
   await lying;
+  await closing;
 }
 
 async function startLyingAtDock(room: SimulatedRoom, visitor: Person, actions: SuggestionActions) {

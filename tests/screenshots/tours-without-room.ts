@@ -18,6 +18,7 @@ import { closeDetails, openDetails } from '../e2e/helpers/details.ts';
 import { pressInMoreFaults, buttonNamed, openMyLinks, press } from '../e2e/helpers/room.ts';
 import { answerTextOf } from '../features/workshop/lessons/lesson-text.ts';
 import type { ScreenshotTour } from './screenshotter.ts';
+import { closeTimeline, openTimeline } from '../e2e/helpers/timeline.ts';
 
 /** Playing the scripts of a comparison takes a while. */
 const slowly = { timeout: 120_000 };
@@ -138,10 +139,12 @@ const sheets: ScreenshotTour = async (context, screenshotter) => {
   await press(page.getByRole('dialog').getByRole('button', { name: 'Details' }));
   await screenshotter.screen(page, 'seat');
   await openDetails(page, 'Measured');
-  await press(buttonNamed(page, 'Check what clients saw'));
-  await page.getByText(/One order explains/).waitFor();
   await screenshotter.screen(page, 'measures');
   await closeDetails(page);
+  await openTimeline(page);
+  await page.getByText(/One order explains/).waitFor();
+  await screenshotter.screen(page, 'timeline');
+  await closeTimeline(page);
   await press(page.getByRole('textbox', { name: /^Command/ }));
   await screenshotter.screen(page, 'commands');
   await page.keyboard.press('Escape');

@@ -8,7 +8,7 @@ import type { EventTable, LeaderRequest, RequestProgress } from './display/event
 import type { Guide } from './display/guide.ts';
 import type { Accountability } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Service } from './service/service.ts';
-import type { ReplicaId } from './ids.ts';
+import type { MemberId, ReplicaId } from './ids.ts';
 import type { InstanceSpec } from './instances.ts';
 import type { Outage } from './display/outage.ts';
 import type { OperatorRequest, Replica, Ticks } from './replica.ts';
@@ -87,6 +87,8 @@ export interface ProtocolOutline<M, S, N> {
    * order, and answers need not be linearizable.
    */
   readonly isUnordered?: true;
+  /** For such a protocol: the acknowledged writes that a replica knows to be lost, by their clients' numbers. */
+  lostWritesIn?(summary: ReplicaSummary): readonly { writer: MemberId | null; seq: number }[];
   /** The protocol's assumptions about delays and clocks; `partially synchronous` by default. */
   readonly timing?: TimingModel;
   /**

@@ -1,6 +1,6 @@
 /** The human-readable output of `synod judge`. */
 import { describeVerdictDetails } from '#features/own-code/judge/verdict.ts';
-import { escapeUnprintable } from '../command-support.ts';
+import { escapeUnprintable } from '#protocols/shared/contract/display/words.ts';
 import type { JudgedFile, JudgeFileOptions } from './judge-file.ts';
 
 function rowOf(

@@ -1,12 +1,12 @@
 /** `simulate --history`: chooses one run, and writes its clients' history. */
 import { isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
+import { formatJepsenHistory, type StoreCall } from '#runtime/cluster/jepsen-history.ts';
 import { modeOfSeed } from '#runtime/simulator/campaign.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
 import { runScript, runSeed } from '#runtime/simulator/run.ts';
 import type { SeedFailure } from '#runtime/simulator/summary.ts';
 import { writeOutputFile } from '../command-support.ts';
 import { runOptionsOf, type SimulateArguments } from './arguments.ts';
-import { formatJepsenHistory, type StoreCall } from './jepsen-history.ts';
 
 /** The field `history` in the output of `--json`. */
 export interface WrittenHistory {

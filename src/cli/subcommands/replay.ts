@@ -5,7 +5,7 @@ export const replayCommand = () =>
   defineSubcommand('replay', {
     summary: 'Plays a saved run again, and compares every step',
     details:
-      "New replicas take the recorded steps. Each effect and each write must equal the recorded one. Students' files in the run play in a sandbox.",
+      "New replicas take the recorded steps. Each effect and each write must equal the recorded one. Students' files in the run play in a sandbox. The run's chapters come first.",
     example: `${synodCommand} replay synod-K7PQ2X.run.gz`,
     exitStatus: {
       0: 'all are equal',
@@ -14,7 +14,8 @@ export const replayCommand = () =>
     },
   })
     .argument('<file>', "a saved run, also unpacked, or a workshop's HTML file", resolveTypedPath)
-    .action(async (file) => {
+    .option('--history <file>', "write the clients' history in Jepsen's format", resolveTypedPath)
+    .action(async (file, { history }) => {
       const { runReplayCommand } = await import('../replay.ts');
-      process.exitCode = await runReplayCommand(file);
+      process.exitCode = await runReplayCommand(file, history);
     });

@@ -105,7 +105,7 @@ async function timeSavedRun(page: Page, url: string, file: string): Promise<Resu
   const watch = await secondsOf(async () => {
     await open();
     await press(buttonNamed(page, 'Watch this room'));
-    await page.getByText('A saved run', { exact: true }).waitFor();
+    await page.getByRole('list', { name: 'Chapters' }).waitFor();
   });
   const reading = page.getByRole('progressbar', { name: 'Reading the run' });
   const rest = await secondsOf(() => reading.waitFor({ state: 'hidden' }));

@@ -18,6 +18,7 @@ import {
   storedValueCell,
 } from '../helpers/room.ts';
 import { expectNodeStatus, leaderNode, ringNodes } from '../helpers/screen.ts';
+import { chaptersOn, closeTimeline, openTimeline, verdictsOn } from '../helpers/timeline.ts';
 
 async function openAlone(page: Page): Promise<void> {
   await page.goto('/');
@@ -75,9 +76,10 @@ test('a lone visitor can crash, restart and cut off any of the five', async ({ p
   await expectNodeStatus(page, second, /^follower/);
   await press(buttonNamed(page, 'Partition'));
   await nextLeader(page, third);
-  const measured = await openDetails(page, 'Measured');
-  await press(buttonNamed(page, 'Check what clients saw'));
-  await expect(measured).toContainText(/One order explains.*\d+ operations/s);
+  await openTimeline(page);
+  await expect(verdictsOn(page)).toContainText(/One order explains.*\d+ operations/s);
+  await expect(chaptersOn(page)).toContainText(/Outage.*has crashed.*Partition/s);
+  await closeTimeline(page);
   await press(await openMenuItem(page, 'Menu', 'Leave'));
   await expect(page.getByRole('link', { name: 'Start a room' })).toBeVisible();
   await expect.poll(() => page.evaluate(() => indexedDB.databases())).toEqual([]);

@@ -6,6 +6,7 @@ import { openDetails } from './details.ts';
 import { expect } from './expect.ts';
 import { waitTimeoutMs } from './timeout.ts';
 import { drawIntervalMs, leaderNode, readMemberId, readRoomView } from './screen.ts';
+import { present } from '../../setup/present.ts';
 
 /** The first opens the room. */
 const names = ['Ana', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn', 'Gus'] as const;
@@ -342,32 +343,37 @@ export function tabAt<T extends object>(tabs: readonly T[], index: number): T {
 
 /** Types a command and sends it. */
 export async function sendCommand(page: Page, command: string): Promise<void> {
-  const form = page.locator('form:has(input[data-command])');
+  const form = commandFormOn(page);
   await form.locator('input').fill(command);
   await press(form.locator('button'));
 }
 
-const commandLines = 'ol[aria-label^="Commands"] > li';
+const commandFormOn = (page: Page): Locator => page.locator('form:has(input[data-command])');
 
-/** The line with the outcome of a command. It is in sight only while the field's popover is open. */
+/** The line beside the field, while it is about `command`. It has the newest command, without a `put`. */
 export const commandOutcomeLine = (page: Page, command: string): Locator =>
-  page.locator(commandLines).filter({ hasText: command });
+  page
+    .locator('[role=status]')
+    .filter({ has: page.locator('code', { hasText: command.replace(/^put /, '') }) });
 
 /** Sends `put key = value` and waits for the answer. */
 export async function writeKey(page: Page, key: string, value: string): Promise<void> {
-  const newest = await page.evaluateHandle((lines) => document.querySelector(lines), commandLines);
+  const [before] = present(await commandFormOn(page).getAttribute('data-newest')).split(' ');
   await sendCommand(page, `put ${key} = ${value}`);
-  // Until its line is drawn, an equal command that is done already would count, also one of an earlier epoch.
-  await page.waitForFunction(
-    ({ lines, before }) => document.querySelector(lines) !== before,
-    { lines: commandLines, before: newest },
+  // Until it is drawn, an equal command that is done already would count.
+  await expect(commandFormOn(page)).not.toHaveAttribute(
+    'data-newest',
+    new RegExp(`^${before}( |$)`),
     promptly,
   );
   await expectCommandDone(page, `put ${key} = ${value}`);
 }
 
+/** Waits until the newest command begins with `command`, and is acknowledged. */
 export async function expectCommandDone(page: Page, command: string): Promise<void> {
-  await expect(commandOutcomeLine(page, command).first()).toContainText('acknowledged');
+  await expect
+    .poll(() => commandFormOn(page).getAttribute('data-newest'))
+    .toContain(` done ${command}`);
 }
 
 /** The value of `key` in the replicated state, under *Details: Log*. */

@@ -6,6 +6,7 @@ import { expect } from './expect.ts';
 import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
 import { loadFresh } from './navigation.ts';
 import { buttonNamed, press } from './room.ts';
+import { chaptersOn, closeTimeline } from './timeline.ts';
 
 /** Presses *Save this run*. Resolves to the path of the file. */
 export const saveRun = (page: Page): Promise<string> =>
@@ -24,8 +25,11 @@ export async function replayInPage(page: Page, file: string): Promise<void> {
   await expect(page.getByText(/every effect and every write is equal/)).toBeVisible();
 }
 
+/** Opens the player, and goes from its timeline to the stage. */
 export async function watchRoom(page: Page): Promise<void> {
   await press(buttonNamed(page, 'Watch this room'));
+  await expect(chaptersOn(page)).toBeVisible();
+  await closeTimeline(page);
   await expect(page.getByText('A saved run', { exact: true })).toBeVisible();
   await expect(page.getByRole('progressbar', { name: 'Reading the run' })).toHaveCount(0);
 }

@@ -21,7 +21,7 @@ test('[G13] a replica loads its lie and tells it, until the facilitator forbids 
   const loading = expect(page.getByText('Your replica loads its lie')).toBeVisible();
   await Promise.all([startLying(page, 'G13'), loading.then(release)]);
   await sendCommand(page, 'get colour');
-  await expect(commandOutcomeLine(page, 'get colour')).toContainText('= teal');
+  await expect(commandOutcomeLine(page, 'get colour')).toContainText('acknowledged: teal');
   await expect(page.getByRole('list', { name: 'Lies told' })).toContainText('sent answer');
   await expectNodeStatus(page, 'Ana', /\blying\b(?! disk)/);
 

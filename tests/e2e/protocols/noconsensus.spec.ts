@@ -2,7 +2,7 @@
 import { expectAccessible } from '../helpers/axe.ts';
 import { performActionAtSeat, startWithBots } from '../helpers/bots.ts';
 import { healMyLinks, pressInRoomMenu } from '../helpers/controls.ts';
-import { detailsPanel, openDetails } from '../helpers/details.ts';
+import { openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
   commandOutcomeLine,
@@ -14,6 +14,7 @@ import {
   writeKey,
 } from '../helpers/room.ts';
 import { expectReadableWall } from '../helpers/wall.ts';
+import { closeTimeline, openTimeline, verdictsOn } from '../helpers/timeline.ts';
 
 test('[NCS1] [NCS2] both sides sell the car: the screen shows the lost write and the violation', async ({
   page,
@@ -44,9 +45,10 @@ test('[NCS1] [NCS2] both sides sell the car: the screen shows the lost write and
   );
   await expectAccessible(page);
 
-  await press(buttonNamed(page, 'Find out'));
-  await expect(detailsPanel(page).getByText('Violation.')).toBeInViewport();
-  await expect(page.getByRole('list', { name: /no order explains/ })).toContainText('cas "free"');
+  await openTimeline(page);
+  await expect(verdictsOn(page)).toContainText('No order explains the answers.');
+  await expect(page.getByRole('list', { name: /no order explains/ })).toContainText('cas car');
+  await closeTimeline(page);
 
   await pressInRoomMenu(page, 'Wall screen');
   await expect(page.getByRole('region', { name: 'What decides' })).toContainText('sold');

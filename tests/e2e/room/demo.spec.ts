@@ -32,6 +32,7 @@ import {
 } from '../helpers/room.ts';
 import { readRoomView } from '../helpers/screen.ts';
 import { watchWakeVideos } from '../helpers/wake-video.ts';
+import { chaptersOn, closeTimeline } from '../helpers/timeline.ts';
 
 const test = base.extend<{ /** The first page, in a browser that blocks pop-ups. */ strict: Page }>(
   {
@@ -103,12 +104,14 @@ async function followSuggestions(page: Page): Promise<void> {
   await expect(suggestionLine(page).and(page.locator(':focus-within'))).toBeVisible();
   await followSuggestion(page, 'Crash the leader');
   await followSuggestion(page, /^Restart/);
+  await followSuggestion(page, 'See the timeline');
+  await expect(chaptersOn(page)).toContainText(/Outage.*has crashed/s);
+  await closeTimeline(page);
   await followSuggestion(page, 'Partition it');
   await followSuggestion(page, 'Heal it');
   await followSuggestion(page, 'Make it lie…');
   await press(buttonNamed(page, 'Start lying'));
   await expect(page.locator('[data-headline]')).toContainText(/The (copies|logs) differ/);
-  await expect(buttonNamed(page, 'Find out')).toBeHidden();
   await followSuggestion(page, 'Try it under PBFT');
   await expect(page.locator('[data-headline]')).toContainText('convicted');
   await lieByHand(page);

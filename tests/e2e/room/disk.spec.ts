@@ -48,7 +48,7 @@ test('[DKS5] the screen shows what a lying disk keeps and loses, and the saved r
   await expect(diskPanel).toContainText(/The crash lost \d+ write/);
   for (const name of ['Bot 2', 'Ana']) await pressAs(name, 'Restart');
   await sendCommand(page, 'get lunch');
-  await expect(commandOutcomeLine(page, 'get lunch')).toContainText('= tea');
+  await expect(commandOutcomeLine(page, 'get lunch')).toContainText('acknowledged: tea');
   await openDetails(page, 'Log');
   await expect(page.getByRole('group', { name: 'Replicas disagree' })).toBeVisible();
   await expectNodeStatus(page, 'Ana', /lying disk.*lost writes/);

@@ -82,11 +82,10 @@ test('in every state, a facilitator has few controls, which keep their places', 
   expect(await checkWindows(page, 'partitioned')).toEqual(places);
 
   await press(buttonNamed(page, 'Heal'));
-  await expect(buttonNamed(page, 'Find out')).toBeVisible();
   await press(buttonNamed(page, 'Freeze'));
   await expect(buttonNamed(page, 'Unfreeze')).toBeVisible();
   await expect(page.locator('.headline .why')).toBeVisible();
-  expect(await checkWindows(page, 'frozen, with an offer')).toEqual(places);
+  expect(await checkWindows(page, 'frozen')).toEqual(places);
 
   await openDetails(page, 'Lies');
   expect((await page.evaluate(measureFrame)).places).toEqual(places[0]);

@@ -25,6 +25,7 @@ import {
   type NamedTab,
 } from '../helpers/room.ts';
 import { eventList, readRoomView } from '../helpers/screen.ts';
+import { closeTimeline, openTimeline, verdictsOn } from '../helpers/timeline.ts';
 
 /** Opens a sheet by the keyboard, checks it, and closes it. */
 async function checkSheet(opener: Locator, text = /./): Promise<void> {
@@ -115,9 +116,10 @@ test(
     await press(controlButton(ana.page, 'Reconnect'));
     await expectCommandDone(page, 'put colour');
     await page.keyboard.press('Escape');
-    await press(buttonNamed(page, 'Find out'));
-    await expect(buttonNamed(page, 'Check what clients saw')).toBeVisible();
+    await openTimeline(page);
+    await expect(verdictsOn(page)).toContainText('One order explains');
     await expectAccessible(page);
+    await closeTimeline(page);
     // A press on a reason does not go back to the moment of its line.
     await press(eventList(ana.page).getByRole('button', { name: 'Why?' }).last());
     await press(buttonNamed(ana.page, 'Close'));

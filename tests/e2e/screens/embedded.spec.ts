@@ -20,9 +20,9 @@ test(
     await expect(frame.getByRole('radio', { name: 'Healed' })).toBeChecked();
 
     // This check runs in a worker.
-    await frame.getByRole('tab', { name: 'Measured' }).click();
-    await frame.getByRole('button', { name: /^Check/ }).click();
-    await expect(frame.getByRole('tabpanel')).toContainText('One order explains');
+    await frame.getByRole('button', { name: 'What happened' }).click();
+    await expect(frame.getByRole('dialog')).toContainText('One order explains');
+    await frame.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
 
     const opened = context.waitForEvent('page');
     await frame.getByRole('link', { name: 'Open in Synod' }).click();

@@ -6,7 +6,6 @@ import { controlButton, myReplicaPanel } from '../helpers/controls.ts';
 import { closeDetails, openDetails } from '../helpers/details.ts';
 import { expect, test } from '../helpers/fixtures.ts';
 import {
-  commandOutcomeLine,
   expectCommandDone,
   buttonNamed,
   press,
@@ -15,6 +14,7 @@ import {
   writeKey,
 } from '../helpers/room.ts';
 import { eventList, expectNodeStatus, leaderNode } from '../helpers/screen.ts';
+import { openTimeline } from '../helpers/timeline.ts';
 
 const bar = (page: Page): Locator => page.getByRole('region', { name: 'Time bar' });
 const backToLive = (page: Page): Locator => page.getByRole('button', { name: /^Back to live/ });
@@ -49,8 +49,9 @@ test('a leader that was cut off sees its dropped entry again, and cannot be cras
   const dropped = page
     .getByLabel('Logs as known later')
     .getByTitle(new RegExp(`^${name}, .*dropped`));
-  await press(page.getByRole('textbox', { name: 'Command' }));
-  await press(commandOutcomeLine(page, 'put fate = dropped').getByRole('button'));
+  await openTimeline(page);
+  await press(page.getByRole('button', { name: /put fate = dropped/ }));
+  await press(buttonNamed(page, 'Show on the stage'));
   await expect(bar(page)).toContainText('the room goes on');
   // The screen may have drawn the command before the trace of its entry came.
   while (!(await dropped.isVisible())) await nextPicture(page);
@@ -58,9 +59,6 @@ test('a leader that was cut off sees its dropped entry again, and cannot be cras
   await expectNodeStatus(page, name, /^leader/);
   await expect(controlButton(page, 'Crash')).toBeDisabled();
   await expect(myReplicaPanel(page)).toContainText('You are looking back.');
-  // The first press closes the list of commands.
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('textbox', { name: 'Command' })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(storedValueCell(page, 'fate')).toHaveText('dropped');
   await expect(controlButton(page, 'Crash')).toBeEnabled();

@@ -3,10 +3,7 @@ import { expect } from 'vitest';
 import type { HistoryOperation } from '#protocols/shared/checking/linearizability/index.ts';
 import { clientId } from '#protocols/shared/contract/ids.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
-import {
-  checkHistoryInWorker,
-  type FromHistoryWorker,
-} from '#runtime/tab/client/history-worker-client.ts';
+import { checkHistoryInWorker } from '#runtime/tab/client/history-worker-client.ts';
 import { delay, WorkerClock } from '#runtime/platform/clock.ts';
 import type { EpochConfig, ToClientWorker } from '#runtime/tab/worker-messages.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
@@ -172,28 +169,22 @@ export function workerSuite(test: ContractTest): void {
   });
 
   test('the program `history` gets a question that was posted before it loaded', async (rig) => {
-    const progress: number[] = [];
-    const operations = [read('a', 'old'), read('b', null), read('c', 'never written')];
-    const question = { operations, initial: new Map([['a', 'old']]) };
-    const answer = await checkHistoryInWorker(rig.platform, question, (checked) =>
-      progress.push(checked),
-    );
-    expect(answer).toMatchObject({ verdict: { verdict: 'violation' }, keys: 3 });
-    expect(progress).toEqual([1, 2]);
+    const operations = [read('b', null), read('c', 'never written')];
+    const verdict = await checkHistoryInWorker(rig.platform, operations);
+    expect(verdict).toMatchObject({ verdict: 'violation', key: 'c' });
   });
 
   test('nothing arrives after `terminate`, not even what the worker has posted', async (rig) => {
     const worker = rig.platform.startWorker('history');
-    const inbox: FromHistoryWorker[] = [];
-    worker.onmessage = ({ data }: MessageEvent<FromHistoryWorker>) => {
+    const inbox: unknown[] = [];
+    worker.onmessage = ({ data }) => {
       inbox.push(data);
       worker.terminate();
     };
-    const operations = range(20).map((i) => read(`key ${i}`, null));
-    worker.postMessage({ operations, initial: new Map() });
+    for (const i of range(20)) worker.postMessage([read(`key ${i}`, null)]);
     await waitUntil(rig, () => inbox.length > 0);
     await rig.wait(quietPeriodMs);
-    expect(inbox).toEqual([{ type: 'progress', checked: 1, keys: 20 }]);
+    expect(inbox).toEqual([{ verdict: 'ok' }]);
   });
 
   test('a port that is transferred to a worker carries messages both ways', async (rig) => {

@@ -18,6 +18,7 @@ import { checkFiles } from './student-files.ts';
 import { RudeTexts } from './rude-texts.ts';
 import { WriteLedger } from './write-ledger.ts';
 import type { UnfitState } from './true-cluster.ts';
+import { verdictOn } from '../timeline.ts';
 
 /** An order for a new epoch that its screen has not drawn yet. */
 interface PendingOrder {
@@ -181,17 +182,18 @@ export class FuzzOracle {
     this.harm = harm;
   }
 
-  #checkVerdicts({ name, view }: Person): void {
+  #checkVerdicts({ name, view, screen }: Person): void {
     if (!view) return;
-    const { seats, header, linearizability, isForked } = view;
+    const { seats, header, isForked } = view;
     const accused = seats.find(({ id, liar }) => liar === 'convicted' && id !== this.liar);
     if (accused)
       throw new RoomFailure('false conviction', `${name} sees ${accused.name} convicted`);
     if (isForked || seats.some(({ fork }) => fork))
       throw new RoomFailure('fork', `${name} sees one, with at most one liar`);
     if (this.#mayReadStale || protocolNamed(header.protocol).isUnordered) return;
-    if (linearizability.state === 'done' && linearizability.verdict === 'violation')
-      throw new RoomFailure('not linearizable', `${name} reads “${linearizability.title}”`);
+    const found = verdictOn({ screen });
+    if (found?.verdict === 'violation')
+      throw new RoomFailure('not linearizable', `${name} reads “${found.title}”`);
   }
 
   /** No harm excuses this. Two keys in one group can be two witnesses, so the settled board alone is checked there. */

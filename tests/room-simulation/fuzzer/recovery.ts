@@ -8,7 +8,6 @@ import { hallWriteLimits } from '#runtime/hall/write-queue.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { hiddenTextPlaceholder } from '#ui/cluster/model/untrusted/text-filter.ts';
 import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
-import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import { commandLineOf, sendPut, RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
@@ -19,6 +18,7 @@ import type { FuzzOracle } from './oracle.ts';
 import { describeDifference, screenSnapshotOf } from './screen-snapshots.ts';
 import { hiddenStateIn } from './service-check.ts';
 import { unfitVotersOf } from './true-cluster.ts';
+import { startCheck, timelineOn, verdictsOn } from '../timeline.ts';
 
 /** What a room promises once the faults have ended, in ms. */
 const recoveryDeadlines = {
@@ -235,26 +235,15 @@ export class RecoveryCheck {
     return this.#checkWhatClientsSaw();
   }
 
-  /** A demo that seats a guest begins a new epoch, which ends the check. Then the founder presses again. */
   async #checkWhatClientsSaw(): Promise<RecoveryResult['verdict']> {
     const { founder } = this.#room;
-    const epochOf = () => this.#session?.run?.genesis.epoch;
-    const press = () => {
-      founder.screen?.startLinearizabilityCheck(false);
-      return epochOf();
-    };
-    const verdictOf = () => {
-      const check = founder.view?.linearizability;
-      return check?.state === 'done' ? check.verdict : null;
-    };
-    let pressedIn = press();
-    // Until its next drawing, the screen may show an earlier verdict.
-    await this.#room.pass(redrawDelayMsMax);
-    await this.#expect('no verdict', this.#deadlines.agreeMs, () => {
-      if (this.#session?.roomConfig?.seatsNewcomers && epochOf() !== pressedIn) pressedIn = press();
-      return verdictOf() ? null : 'the check goes on';
-    });
-    return verdictOf();
+    void startCheck(founder);
+    await this.#expect('no verdict', this.#deadlines.agreeMs, () =>
+      verdictsOn(founder) ? null : 'the check goes on',
+    );
+    // Nothing that a run has left may make its timeline throw.
+    timelineOn(founder);
+    return verdictsOn(founder)?.at(-1)?.verdict ?? null;
   }
 
   /** If the room has no cluster yet, the founder presses *Start*. */

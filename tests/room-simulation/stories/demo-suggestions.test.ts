@@ -75,7 +75,14 @@ async function followAll(room: SimulatedRoom, visitor: Person, readingMs: number
   return labels;
 }
 
-const faults = ['Write', 'Crash the leader', 'Restart', 'Partition it', 'Heal it'];
+const faults = [
+  'Write',
+  'Crash the leader',
+  'Restart',
+  'See the timeline',
+  'Partition it',
+  'Heal it',
+];
 const byHand = ['Lie by hand', 'Open its messages', 'Edit', 'Go on'];
 const toLie = [...faults, 'Make it lie…'];
 

@@ -25,6 +25,7 @@ import {
   screenWaitMsMax,
   waitFor,
 } from './helpers/story.ts';
+import { openTimeline } from './helpers/timeline.ts';
 
 /** What the sheet *Measured in this room* says of messages. */
 function countsOn(viewer: Person) {
@@ -144,25 +145,6 @@ describe('messages beside theory', () => {
     ));
 });
 
-/** Presses *Check what clients saw*, and waits for the verdict. */
-async function startLinearizabilityCheck(
-  room: SimulatedRoom,
-  asker: Person,
-  { local = false } = {},
-) {
-  present(asker.screen).startLinearizabilityCheck(local);
-  await room.pass(500);
-  return waitFor(room, screenWaitMsMax, () => {
-    const { linearizability } = viewOf(asker);
-    return (
-      linearizability.state === 'done' && {
-        ...linearizability,
-        notes: linearizability.notes.join(' '),
-      }
-    );
-  });
-}
-
 /** Each read waits for the last. Returns a function that stops them. */
 function keepReading(reader: Person, key: string): () => void {
   const session = sessionOf(reader);
@@ -185,45 +167,32 @@ describe('what clients saw', () => {
       await room.pass(500);
       expect((await runCommand(room, cutOff, 'get colour by local')).outcome).toContain('= teal');
 
-      expect(await startLinearizabilityCheck(room, leader)).toMatchObject({
-        verdict: 'ok',
-        title: expect.stringContaining('One order explains every answer'),
-        notes: expect.stringContaining('by 3 clients'),
+      expect((await openTimeline(room, leader)).last?.title).toBe(
+        'One order explains all answers: 2 operations of 1 client.',
+      );
+      const { last } = await openTimeline(room, leader, { judgesLocalReads: true });
+      expect(last).toMatchObject({
+        verdict: 'violation',
+        title: `No order explains the answers. ${cutOff.name}: “get colour” began after ${leader.name}: “put colour = plum” had ended, and got “teal”.`,
+        notes: expect.stringContaining(`This rests on the word of ${cutOff.name}.`),
       });
-      const { verdict, title, notes, witness } = await startLinearizabilityCheck(room, leader, {
-        local: true,
-      });
-      expect(verdict).toBe('violation');
-      expect(title).toContain('No order of these operations explains');
-      expect(notes).toContain('Reads by “local” were judged');
-      expect(witness.filter(({ isUnexplained }) => isUnexplained)).toMatchObject([
-        { who: cutOff.name, command: 'get', answer: '"teal"' },
-      ]);
-      const plum = present(witness.find(({ command }) => command === 'put "plum"'));
-      expect(plum.who).toBe(leader.name);
-      // Its place on the time bar is the time of its answer by the page's clock.
-      const sent = present(commandLineOn(leader, 'put colour = plum'));
-      expect(plum.moment).toBeGreaterThan(sent.moment);
-      expect(plum.moment).toBeLessThan(sent.moment + 500);
     }));
 
-  test('answers under load are linearizable, with reads by read index; the record of a closed tab is lost', () =>
+  test('many reads by read index are linearizable, and those of a closed tab still count', () =>
     inRoom(async (room, [ana, ben]) => {
       await waitForLeader(room, room.people);
       const stops = room.people.map((reader) => keepReading(reader, 'x1'));
-      const load = { inFlight: 4, durationMs: 1_000, prefix: 'x' };
-      for (const writer of room.people) void present(sessionOf(writer).run).load(load);
-      await room.pass(1_000);
+      for (let i = 0; i < 12; i++)
+        await runCommand(room, present(room.people[i % 3]), `put x1 = ${i}`);
       for (const stop of stops) stop();
       await room.pass(1_000);
-      const { verdict, notes } = await startLinearizabilityCheck(room, ana);
-      expect(verdict).toBe('ok');
-      const [, judged] = present(/Judged: (\d+) operations on 4 keys by 3 clients/.exec(notes));
-      expect(Number(judged)).toBeGreaterThan(100);
+      const { last, operations } = await openTimeline(room, ana);
+      expect(operations.length).toBeGreaterThan(100);
+      const title = `One order explains all answers: ${operations.length} operations of 3 clients.`;
+      expect(last?.title).toBe(title);
 
       ben.tab.close();
       await room.pass(1_000);
-      const later = await startLinearizabilityCheck(room, ana);
-      expect(later.notes).toContain('Ben sent commands from a tab that was closed');
+      expect((await openTimeline(room, ana)).last?.title).toBe(title);
     }));
 });

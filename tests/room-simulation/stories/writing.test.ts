@@ -53,6 +53,7 @@ import {
   screenWaitMsMax,
   waitFor,
 } from './helpers/story.ts';
+import { openTimeline } from './helpers/timeline.ts';
 
 const turnMs = 2_500;
 const restMs = 10_000;
@@ -582,8 +583,6 @@ describe('what belongs to people', () => {
     inRoom(async (room, [ana]) => {
       await waitFor(room, screenWaitMsMax, () => storeOn(ana).lunch === 'salad');
       expect((await runCommand(room, ana, 'get lunch')).outcome).toMatch(/salad|pasta/);
-      present(ana.screen).startLinearizabilityCheck(false);
-      await waitFor(room, screenWaitMsMax, () => ana.view?.linearizability.state === 'done');
-      expect(viewOf(ana).linearizability).toMatchObject({ verdict: 'ok' });
+      expect((await openTimeline(room, ana)).last?.verdict).toBe('ok');
     }, writing));
 });

@@ -138,7 +138,7 @@ const programs: Readonly<Record<WorkerKind, Program>> = {
       client.onMessage(data);
     };
   },
-  history: (_, post) => (data) => checkHistory(data, post),
+  history: (_, post) => (data) => post(checkHistory(data)),
 };
 
 /** Starts `program` in a new thread below `page`. After `terminate`, the page gets no message from it. */

@@ -50,7 +50,7 @@ export function formatWitness(
 }
 
 /** The heading of a violation: `No order of these operations explains every answer for the key "x"`. */
-export function formatViolation({ key }: ViolationWitness): string {
+function formatViolation({ key }: ViolationWitness): string {
   return `No order of these operations explains every answer for the key ${quote(key)}`;
 }
 
@@ -66,7 +66,7 @@ export interface WitnessRow extends Pick<HistoryOperation, 'client' | 'calledAt'
 }
 
 /** The operations of a witness as text, in order of calls. */
-export function witnessRows({ witness, times, unexplained }: ViolationWitness): WitnessRow[] {
+function witnessRows({ witness, times, unexplained }: ViolationWitness): WitnessRow[] {
   return witness.map((operation, i) => {
     const { client, calledAt, answeredAt, command } = operation;
     const repeats = times[i] ?? 1;

@@ -69,6 +69,8 @@ interface EventOptions<F> {
   readonly groupLabel?: string;
   /** The replica says that it leads the term or view in this field. Screens check that against the other replicas. */
   readonly ledTermField?: F;
+  /** Where the lead goes round: the replica begins the next turn. After a timeout, that ends the change. */
+  readonly endsLeaderChange?: true;
 }
 
 interface EventKind<F extends EventFields> extends EventOptions<string> {
@@ -260,6 +262,8 @@ export interface EventTable<N> {
   explain(note: N): Pick<EventSentence, 'rule' | 'rationale'>;
   /** True for events that occur with every decision, and for hidden events. Screens need only a sample of these. */
   isRoutine(note: N): boolean;
+  /** Whether `note` is a step of a leader's change, or says that the new leader has begun; `null` if neither. */
+  leaderChangeRoleOf(note: N): 'step' | 'end' | null;
   /** The name of the note's row in the table, such as `checkpointStable`. */
   kindOf(note: N): string;
 }
@@ -348,18 +352,27 @@ export function eventTable<K extends EventKinds>(
     };
   }
 
+  function isRoutine(note: NoteOf<K>): boolean {
+    const { decisionFields, sentence } = kinds[note.note] as EventKind<EventFields>;
+    return (
+      decisionFields !== undefined ||
+      sentence === null ||
+      !formatterOf(kinds, note, emptyContext).isShown
+    );
+  }
+
+  function leaderChangeRoleOf(note: NoteOf<K>): 'step' | 'end' | null {
+    const { tone, ledTermField, endsLeaderChange } = kinds[note.note] as EventKind<EventFields>;
+    if (ledTermField !== undefined || endsLeaderChange) return 'end';
+    return tone === 'election' && !isRoutine(note) ? 'step' : null;
+  }
+
   return {
     schema: v.variant('note', noteSchemasOf(kinds) as never),
     describe,
     explain,
     kindOf: ({ note }) => note,
-    isRoutine: (note) => {
-      const { decisionFields, sentence } = kinds[note.note] as EventKind<EventFields>;
-      return (
-        decisionFields !== undefined ||
-        sentence === null ||
-        !formatterOf(kinds, note, emptyContext).isShown
-      );
-    },
+    isRoutine,
+    leaderChangeRoleOf,
   };
 }

@@ -33,3 +33,10 @@ export function shorten(text: string, charactersMax = entryCharactersMax): strin
   // Cutting through a surrogate pair would leave malformed text.
   return `${text.slice(0, charactersMax - 1).toWellFormed()}…`;
 }
+
+/** Characters that could move a terminal's cursor, forge a line of output, or reverse the text direction. */
+const unprintable = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
+
+/** Escapes control characters with JSON's syntax, so a line of JSON still parses to the same value. */
+export const escapeUnprintable = (line: string): string =>
+  line.replace(unprintable, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);

@@ -151,7 +151,6 @@
     perform: (action) => screen.session.controls.perform(action),
     giveDock: (seat) => screen.giveDock(seat),
     performAt: (seat, action) => screen.reach.performAt(seat, action),
-    startLinearizabilityCheck: (local) => screen.startLinearizabilityCheck(local),
     setInspecting: screen.setInspecting.bind(screen),
     closeLie: () => screen.closeLie(),
     setSuggestionsClosed: (isClosed) => screen.setSuggestionsClosed(isClosed),

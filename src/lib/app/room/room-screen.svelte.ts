@@ -58,11 +58,9 @@ import {
   createTextFilter,
   type UntrustedTextFilter,
 } from '#ui/cluster/model/untrusted/text-filter.ts';
-import type { HistoryVerdict } from '#protocols/shared/checking/linearizability/index.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
-import { messagesSentIn } from '#runtime/cluster/cluster-model.ts';
 import { lossTexts } from '#ui/cluster/model/events/order-texts.ts';
 
 /** An idle screen takes a snapshot only this often, in ms, to save battery. */
@@ -140,7 +138,10 @@ export class RoomScreen {
       onLoaded: () => this.redraw.soon(),
     });
     this.timeTravel = new TimeTravel({
-      run: () => this.cluster.history.filteredBy(this.filterText),
+      run: () => {
+        const { history, timeline } = this.cluster;
+        return { ...history.filteredBy(this.filterText), timeline };
+      },
       broadcast: (order) => this.session.broadcast(order),
       pageClock: this.#platform.clock,
     });
@@ -224,18 +225,6 @@ export class RoomScreen {
   setProblem(problem: string): void {
     this.#problem = problem;
     this.redraw.soon();
-  }
-
-  /** Checks whether the clients' history is linearizable. If `local` is set, the check includes `local` reads. */
-  startLinearizabilityCheck(local: boolean): void {
-    const onProgress = () => this.redraw.soon();
-    const tagged = (verdict: HistoryVerdict) => this.#tagging.verdict(verdict, this.session.id);
-    void this.#measurements.startLinearizabilityCheck(this.session.linearizability, {
-      local,
-      onProgress,
-      name: memberNameTag,
-      tagged,
-    });
   }
 
   /** Sends the eight digits that this person has read on the wall. */
@@ -347,7 +336,7 @@ export class RoomScreen {
 
   /** Whether the view stays the same until the next event, because it shows no running timer or elapsed time. */
   #isIdle({ seats, lie }: Pick<RoomView, 'seats' | 'lie'>): boolean {
-    const isLive = this.timeTravel.picture === null;
+    const isLive = this.timeTravel.picture === null && this.timeTravel.timeline === null;
     return (
       isLive &&
       lie === null &&
@@ -371,7 +360,9 @@ export class RoomScreen {
     this.filterText = this.#filter();
     const picture = this.#picture();
     // Only what a visible screen shows counts as tried. A bot's hidden screen learns of its crash earlier.
-    const suggestion = this.#suggestions.update(picture, this.#platform.clock.now());
+    const isTimelineOpen = this.timeTravel.timeline !== null;
+    const now = this.#platform.clock.now();
+    const suggestion = this.#suggestions.update({ ...picture, isTimelineOpen }, now);
     this.view = this.filterText({ ...picture, suggestion });
     this.seatChoice.refresh();
     // The remote's screen needs the lessons, also while this device does not lead.
@@ -413,7 +404,6 @@ export class RoomScreen {
     const dock = { docked: reach.docked, card: reach.card };
     const dockedSeat = seats.find(({ id }) => id === dock.docked);
     const state = cluster.presenter?.state;
-    const sent = state ? messagesSentIn(state) : {};
     const moment: RoomMoment = {
       ...cluster.present(seats, dock),
       header,
@@ -421,7 +411,7 @@ export class RoomScreen {
       dockedLies: dockedSeat ? { seat: dockedSeat, liar: dock.card?.forensics.liar ?? null } : null,
       vitals: tabHealthOf(session, state?.seats ?? {}, tab.facts().storage),
     };
-    const picture = cluster.history.keep(moment, now, sent, cluster.eventLog.lines);
+    const picture = cluster.history.keep(moment, now, cluster.eventLog.lines);
     const slowWrite = this.#slowWrite.update(picture, now);
     const docked = picture.dockedLies && dockedReplicaOf(picture.dockedLies.seat, dock.card);
     return { picture, slowWrite, docked, hall, seatPlan, guests, mayOrder };
@@ -449,7 +439,6 @@ export class RoomScreen {
       faults: this.#ownFaults,
       members: lobbyMembersOf(session),
       people: peopleViewOf(session),
-      linearizability: this.#measurements.linearizability,
       files: withModeratedPrints(session.files.state, session.moderation.rules),
       door: doorViewOf(this.#handle),
       rollCall: rollCallViewOf(this.#handle),

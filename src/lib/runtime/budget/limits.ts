@@ -117,6 +117,8 @@ export const inputBudgets = {
     /** How long to wait for a tab that is linked: a base, plus time per received chunk. It must not block saving for ever. */
     downloadMs: 120_000,
     downloadMsPerChunk: 2_000,
+    /** How long to wait for the operations that the record still lacks. */
+    operationsMsMax: 3_000,
     /** The total time for checking all received recordings. */
     checkingMsMax: 120_000,
   },

@@ -16,6 +16,7 @@ import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import type { CountedDeed } from '#runtime/room/desk/messages.ts';
 import type { Genesis } from '#runtime/room/epoch/genesis.ts';
 import type { FaultDeclaration, MachineReport } from '#runtime/room/messages.ts';
+import type { OperationsEvent } from '#runtime/room/session-events.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import type { ObservedReplica, SeatTab } from './seat-tracker.ts';
 import type { ProvedProposal } from '#runtime/room/accountability/proved-contents.ts';
@@ -53,6 +54,8 @@ export interface EpochStart {
    * (corroboration.ts). With `null`, every report counts alone.
    */
   readonly self: MemberId | null;
+  /** Set if clients report their operations. Older records have only the observer's `sent` and `answer`. */
+  readonly hasOperations?: true;
 }
 
 export type SettledAnswer = Pick<
@@ -100,7 +103,8 @@ export type ClusterEvent =
   | ({ readonly type: 'proposal' } & ProvedProposal)
   /** `replica` claims another decision of `slot` than the observer's replica, and has not shown votes for it. */
   | { readonly type: 'doubt'; readonly replica: ReplicaId; readonly slot: number }
-  /** The observer's client sends a command, or gets its answer. */
+  | OperationsEvent
+  /** The observer's person sends a command, or gets its answer. */
   | { readonly type: 'sent'; readonly id: number; readonly command: ClientCommand }
   | { readonly type: 'answer'; readonly answer: SettledAnswer }
   /** Whether an automatic write of the observer waits for its answer. */
@@ -113,7 +117,7 @@ export const isSeatUpdate = (event: ClusterEvent): event is SeatUpdate =>
 
 /** Names the fact that `event` states. It holds until an event with the same key replaces it. `null`: none lasts. */
 export function factKeyOf(event: ClusterEvent): string | null {
-  if (['doubt', 'deed', 'sent', 'answer', 'notice'].includes(event.type)) return null;
+  if (['doubt', 'deed', 'operations', 'sent', 'answer', 'notice'].includes(event.type)) return null;
   if (event.type === 'convicted') return convictionIdOf(event.evidence);
   if (event.type === 'proposal') return event.digest;
   return 'from' in event ? `${event.type} ${event.from}` : event.type;

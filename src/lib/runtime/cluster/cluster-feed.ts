@@ -22,9 +22,10 @@ export class ClusterFeed {
     this.#run = run;
     this.#stated.clear();
     if (!run) return [];
+    const { timing } = run.setting;
     const fork = forensics.archive?.fork;
     return [
-      { type: 'epoch', genesis: run.genesis, timing: run.setting.timing, self },
+      { type: 'epoch', genesis: run.genesis, timing, self, hasOperations: true },
       ...this.changes(),
       ...(fork ? [{ type: 'forked', fork } as const] : []),
     ];
@@ -39,6 +40,7 @@ export class ClusterFeed {
       case 'faults':
       case 'doubt':
       case 'deed':
+      case 'operations':
         return [event];
       case 'store':
         return [{ type: 'store', from: event.from, entries: event.entries, total: event.total }];

@@ -169,6 +169,7 @@ export class ClusterModel {
       case 'proposal':
       case 'doubt':
       case 'deed':
+      case 'operations':
       case 'sent':
       case 'answer':
       case 'notice':

@@ -32,6 +32,7 @@ import {
 import { deedSchema } from '#runtime/room/desk/messages.ts';
 import { genesisSchema } from '#runtime/room/epoch/genesis.ts';
 import { behavioursSchema, machineReportSchema } from '#runtime/room/messages.ts';
+import { clientReportSchema } from '#runtime/room/operations/messages.ts';
 import { listOf } from '#runtime/room/recording/saved-run-format.ts';
 import { storeEntriesPublishedMax } from '#runtime/tab/replica/store-publisher.ts';
 import type { ClusterEvent } from './cluster-events.ts';
@@ -120,6 +121,7 @@ const commonEventSchemas = [
       flightTicks: integerSchema,
     }),
     self: v.nullable(replicaIdSchema),
+    hasOperations: v.exactOptional(v.literal(true)),
   }),
   eventOf('machine', { from, report: v.object(machineReportSchema.entries) }),
   eventOf('faults', { from, faults: listOf(linkFaultSchema, membersMax) }),
@@ -156,6 +158,12 @@ const commonEventSchemas = [
   eventOf('forked', { fork: claimedForkSchema }),
   eventOf('proposal', { digest: textSchema, signer: replicaIdSchema, batch: batchSummarySchema }),
   eventOf('doubt', { replica: replicaIdSchema, slot: integerSchema }),
+  eventOf('operations', {
+    from,
+    epoch: integerSchema,
+    roundTripMs: v.exactOptional(integerSchema),
+    ...clientReportSchema.entries,
+  }),
   eventOf('sent', {
     id: integerSchema,
     command: v.union([

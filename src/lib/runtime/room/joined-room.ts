@@ -39,13 +39,13 @@ export type ScreenSession = Pick<
   | 'files'
   | 'forensics'
   | 'recordings'
-  | 'linearizability'
 > & {
   readonly clockStop: Pick<RoomSession['clockStop'], 'holders' | 'isAllowed'>;
   readonly desk: Pick<
     RoomSession['desk'],
     'view' | 'watch' | 'mayStep' | 'isPlainFreeze' | 'isUnanswered'
   >;
+  readonly operations: Pick<RoomSession['operations'], 'catchUpWithAll' | 'forgetKnown'>;
   readonly reporter: Pick<RoomSession['reporter'], 'snapshot'>;
   readonly traceReceiver: Pick<RoomSession['traceReceiver'], 'want'>;
 };

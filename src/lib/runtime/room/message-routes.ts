@@ -75,9 +75,10 @@ export function messageRoutesOf(
     certificateWanted: toForensics,
     certificate: toForensics,
 
-    // Histories and recordings, which are fetched on request.
-    historyWanted: (from, message) => session.linearizability?.onMessage(from, message),
-    history: (from, message) => session.linearizability?.onMessage(from, message),
+    operations: (from, message) => session.operations.onReport(from, message),
+    operationsWanted: (from, message) => session.operations.onWanted(from, message),
+
+    // Recordings, which are fetched on request.
     recordingWanted: (from, message) => session.recordings.onMessage(from, message),
     recording: (from, message) => session.recordings.onMessage(from, message),
   };
@@ -124,6 +125,7 @@ export function catchUpMessagesOf(session: RoomSession, peer: MemberId): readonl
     ...(session.isSecret ? [] : session.forensics.catchUpMessages()),
     ...session.clockStop.catchUpMessages(),
     ...session.ends.catchUpMessages(),
+    ...session.operations.catchUpMessages(),
     ...session.writer.idle.catchUpMessages(),
   ];
 }

@@ -24,7 +24,7 @@ import { fileClaimSchema, fileOfferSchema, sampleOrderSchema } from './files/mes
 import { gossipMessageSchemas } from './gossip/messages.ts';
 import { invitationSchema } from './invitations.ts';
 import { pairAnswerSchema, pairRequestSchema } from './config/device-pairing.ts';
-import { historyMessageSchema, historyWantedSchema } from './epoch/history-collector.ts';
+import { operationsSchema, operationsWantedSchema } from './operations/messages.ts';
 import { stateMessageSchemas } from './epoch/state-download.ts';
 import { recordingSchema, recordingWantedSchema } from './recording/messages.ts';
 import { rollCallAnswerSchema, rollCallStatusSchema } from './roll-call/messages.ts';
@@ -186,8 +186,8 @@ export const roomMessageSchema = v.variant('type', [
   ...gossipMessageSchemas,
   ...stateMessageSchemas,
   ...groupMessageSchemas,
-  historyWantedSchema,
-  historyMessageSchema,
+  operationsSchema,
+  operationsWantedSchema,
   recordingWantedSchema,
   recordingSchema,
   deviceReportSchema,
@@ -205,7 +205,6 @@ export const roomMessageSchema = v.variant('type', [
 export type RoomMessage = v.InferOutput<
   typeof roomMessageSchema | ReturnType<typeof roomConfigMessageSchemaOf>
 >;
-export type HistoryMessage = Extract<RoomMessage, { type: 'historyWanted' | 'history' }>;
 /** Messages about replicas that do not follow the protocol. */
 export type ForensicsMessage = Extract<
   RoomMessage,

@@ -14,7 +14,17 @@ import type { ReplicaControlsEvent } from './member-replica-controls.ts';
 import type { EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import type { SummarizedStep } from '#runtime/host/trace.ts';
 import type { FaultDeclaration, LookBackMessage, MachineReport, StoreReport } from './messages.ts';
+import type { ClientReport } from './operations/messages.ts';
 import type { RollCallMessage } from './roll-call/messages.ts';
+
+/** What the client of `from` says about its operations in the epoch with this number. */
+export interface OperationsEvent extends ClientReport {
+  readonly type: 'operations';
+  readonly from: MemberId;
+  readonly epoch: number;
+  /** Set if it answers a question of this tab: how long ago that was sent, in ms. */
+  readonly roundTripMs?: number;
+}
 
 /** Events of a session, for screens and tests. */
 export type SessionEvent =
@@ -48,6 +58,7 @@ export type SessionEvent =
   | { readonly type: 'deed'; readonly from: ReplicaId; readonly deed: CountedDeed }
   | ReplicaControlsEvent
   | SettledCommand
+  | OperationsEvent
   | Extract<EpochEvent, { type: 'watched' }>
   | { readonly type: 'epoch'; readonly run: EpochRun }
   | (LookBackMessage & { readonly from: MemberId })

@@ -78,7 +78,7 @@ import {
 } from './message-routes.ts';
 import { RelayManager, roomTopologyOf } from './relays/relay-manager.ts';
 import { reportIntervalMsFor } from './status-reports.ts';
-import { LinearizabilityCheck } from './epoch/linearizability-check.ts';
+import { OperationExchange } from './operations/operation-exchange.ts';
 import { Moderation } from './moderation/moderation.ts';
 import type { SessionEvent } from './session-events.ts';
 import type { SessionOptions } from './session-options.ts';
@@ -138,6 +138,7 @@ export class RoomSession implements RoomHandle {
   readonly stretcher: TimeoutStretcher;
   readonly desk: RoomDesk;
   readonly writer: RoomWriter;
+  readonly operations: OperationExchange;
   readonly orderSender: OrderSender;
   readonly lieRepeater: LieRepeater;
   readonly reporter: StatusReporter = new StatusReporter(this, (event) => this.#emit(event));
@@ -145,8 +146,6 @@ export class RoomSession implements RoomHandle {
   readonly traceReceiver: TraceReceiver = new TraceReceiver(this);
   run: EpochRun | null = null;
   machine: ReplicaMachineState | null = null;
-  /** Checks the clients' histories of the running epoch for linearizability. */
-  linearizability: LinearizabilityCheck | null = null;
   readonly #options: SessionOptions;
   readonly #listeners = new Set<(event: SessionEvent) => void>();
   #left = false;
@@ -220,10 +219,15 @@ export class RoomSession implements RoomHandle {
     this.stretcher = new TimeoutStretcher(this, { isGroup: !!options.group });
     this.desk = new RoomDesk(this, emit);
     this.writer = new RoomWriter(this, this.#changed);
+    this.operations = new OperationExchange(this, emit);
     this.orderSender = new OrderSender(this);
     this.lieRepeater = new LieRepeater(this);
+    this.#listenTo(mesh);
+  }
+
+  #listenTo(mesh: SessionOptions['mesh']): void {
     mesh.onSections((from, sections) => {
-      for (const section of sections) messenger.onSection(from, section);
+      for (const section of sections) this.relays.messenger.onSection(from, section);
     });
     mesh.onLink((status) => this.#onLink(status));
   }
@@ -440,6 +444,7 @@ export class RoomSession implements RoomHandle {
   leave(reason: CloseReason): void {
     if (this.#left) return;
     this.#left = true;
+    this.operations.end();
     this.relays.end();
     this.stretcher.end();
     this.writer.close();
@@ -572,6 +577,7 @@ export class RoomSession implements RoomHandle {
 
   #enter(genesis: Genesis): void {
     if (this.run && genesisDigest(this.run.genesis) === genesisDigest(genesis)) return;
+    this.operations.end();
     this.run?.close();
     this.machine = null;
     // Link faults end with their cluster. The next may have other members, or give this tab no seat and so no *Reconnect*.
@@ -580,7 +586,7 @@ export class RoomSession implements RoomHandle {
     const run = new EpochRun(genesis, this.seat, this, (event) => this.#onEpoch(run, event));
     this.run = run;
     this.seatClaims.begin(run);
-    this.linearizability = new LinearizabilityCheck(this.id, this, run, this.#options);
+    this.operations.begin(run);
     this.forensics.begin(run);
     hastenFirstElection(this, run);
     run.setTime(this.time);
@@ -632,12 +638,17 @@ export class RoomSession implements RoomHandle {
         return run.machine?.traceTaken(this.traceSender.mostDetailWanted);
       }
       case 'store':
-        if (this.linearizability) this.linearizability.executed = event.clients;
+        this.operations.onExecuted(event.clients);
         if (event.isCrowded) this.orderSender.onCrowded();
         return this.reporter.onStore(run, event);
       case 'ended':
         return void this.ends.reportOwn(run.setting.cluster, event);
+      case 'called':
+      case 'requested':
+        return this.operations.onOwnEvent(event);
       case 'settled':
+        this.operations.onOwnEvent(event);
+        return this.#emit(event);
       case 'stepped':
       case 'watched':
         return this.#emit(event);

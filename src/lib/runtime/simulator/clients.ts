@@ -65,6 +65,7 @@ export interface SimulatedClientsContext {
   readonly timeOfDayAt: ((client: number) => number) | null;
   readonly send: (client: number, replica: number, requests: readonly ClientMessage[]) => void;
   readonly onCall: ((call: ClientCall) => void) | null;
+  readonly onSend: ((call: ClientCall, to: ReplicaId) => void) | null;
 }
 
 interface Seat {
@@ -339,13 +340,14 @@ export class SimulatedClients {
 
   #send(
     i: number,
-    { signing, asked }: Seat,
+    { signing, asked, queried }: Seat,
     { to, requests }: Extract<ClientEffect, { type: 'send' }>,
   ) {
     const { replicas, send, repeatPerMille, counts } = this.#context;
     for (const request of requests) {
-      const call = isQuery(request) ? undefined : asked.get(request.seq);
-      if (call) call.sends++;
+      const call = isQuery(request) ? queried.get(request.query) : asked.get(request.seq);
+      if (call) this.#context.onSend?.(call, to);
+      if (call && !isQuery(request)) call.sends++;
     }
     const replica = replicas.indexOf(to);
     const signed = signing ? signing.sign(requests) : requests;

@@ -69,6 +69,8 @@ export interface SimulationOptions {
   readonly onDeed?: (self: ReplicaId, deed: DeskDeed) => void;
   /** Gets each call of a client when it is invoked, and the same object again when it is answered. */
   readonly onClientCall?: (call: ClientCall) => void;
+  /** Gets a call each time that its client sends it to a replica. */
+  readonly onClientSend?: (call: ClientCall, to: ReplicaId) => void;
   /** Gets every packet that reaches its receiver. */
   readonly arrived?: (transit: PacketInTransit) => void;
   /** If it is given, a {@link WorkMeter} watches the run, and each step and event may throw `OverBudgetError`. */
@@ -109,9 +111,9 @@ export class Simulation {
     this.options = options;
     const { harness, world } = options;
     const { seed, nodes, clients: count, network, past } = world;
-    const timing = clusterTiming(world.pace ?? 'fast', harness.protocol, nodes);
-    this.timing = timing;
     const { protocol } = harness;
+    const timing = clusterTiming(world.pace ?? 'fast', protocol, nodes);
+    this.timing = timing;
     const { queue, counts } = this;
     this.#meter = options.spend ? new WorkMeter(queue, options.spend) : null;
     this.#wire = new WireEncodingCheck(protocol, (text) => {
@@ -134,11 +136,8 @@ export class Simulation {
     this.#keys = protocol.signed ? new SymbolicKeys(seed, this.#domain, replicas, real) : null;
     const diskOf = (id: ReplicaId) => this.machineOf(id).claimedRecords;
     const checker = this.isChecked ? harness.createChecker(diskOf) : null;
-    this.#rights = simulatedRightsOf(
-      world,
-      replicas.slice(0, nodes - world.newcomers),
-      protocol.signed,
-    );
+    const founders = replicas.slice(0, nodes - world.newcomers);
+    this.#rights = simulatedRightsOf(world, founders, protocol.signed);
     this.monitor = new InvariantMonitor(checker, harness, this.#createStepChecks());
     this.liars = new SimulatedLiars(options, this.#meter);
     this.texts = new LongValueGenerator(world);
@@ -173,6 +172,7 @@ export class Simulation {
       queue,
       counts,
       onCall: options.onClientCall ?? null,
+      onSend: options.onClientSend ?? null,
       send: (client, replica, requests) =>
         this.network.send(nodes + client, replica, { type: 'requests', requests }),
     });

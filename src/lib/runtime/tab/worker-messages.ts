@@ -36,7 +36,6 @@ import type { WatchUpdate } from '#protocols/shared/programs/watch.ts';
 import { messageDescriptionSchema } from './message-description.ts';
 import type { ReadReceipt } from './flow-control.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
-import type { HistoryPage } from './client/client-history.ts';
 import type { ThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
 import type { ClientLoadOptions } from './client/load.ts';
 import type { DeskView, DeskWatch } from './desk-view.ts';
@@ -353,12 +352,16 @@ export type ToClientWorker =
     }
   /** Starts a load test, as in a benchmark. The worker reports statistics instead of each command's result. */
   | ({ readonly type: 'load' } & ClientLoadOptions)
-  | { readonly type: 'reply'; readonly from: ReplicaId; readonly bytes: Uint8Array }
-  /** Requests the recorded history, from operation `first` on. */
-  | { readonly type: 'history'; readonly id: number; readonly first: number };
+  | { readonly type: 'reply'; readonly from: ReplicaId; readonly bytes: Uint8Array };
 
 export type FromClientWorker =
-  | { readonly type: 'history'; readonly id: number; readonly page: HistoryPage }
+  /** The client has sent the command `id` to these replicas, as its request or query number `seq`. */
+  | {
+      readonly type: 'requested';
+      readonly id: number;
+      readonly seq: number;
+      readonly to: readonly ReplicaId[];
+    }
   | { readonly type: 'send'; readonly dispatches: readonly OutgoingSections[] }
   | {
       readonly type: 'settled';

@@ -12,6 +12,7 @@ import {
   type FuzzAction,
   type ScreenFuzzContext,
 } from './fuzz-action.ts';
+import { startCheck } from '../../timeline.ts';
 
 /** By protocol: its menu of lies. */
 const menus = new Map(
@@ -164,7 +165,7 @@ export const controlFuzzActions = {
       );
     },
   },
-  'check the history': screenFuzzAction(1, ({ screen }) => screen.startLinearizabilityCheck(false)),
+  'check the history': screenFuzzAction(1, ({ screen }) => void startCheck({ screen })),
   'change the wish for a seat': screenFuzzAction(1, ({ screen: { session } }) =>
     session.setWantsSeat(!session.wantsSeat),
   ),

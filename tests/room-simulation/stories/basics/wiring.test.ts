@@ -39,6 +39,7 @@ import {
   waitFor,
 } from '../helpers/story.ts';
 import { harmIn } from '#runtime/cluster/verdicts.ts';
+import { openTimeline } from '../helpers/timeline.ts';
 
 /** The line of the dock's card *Write*. */
 function writeLineOn(viewer: Person): string {
@@ -148,8 +149,7 @@ test('a screen counts messages, checks linearizability, and has the state of its
   inRoom(async (room, [ana, ben]) => {
     await writeKey(room, ben, 'lunch', screenWaitMsMax);
     await waitFor(room, screenWaitMsMax, () => viewOf(ana).counts);
-    present(ana.screen).startLinearizabilityCheck(false);
-    await expectOnScreens(room, [ana], ({ view }) => view?.linearizability.state, 'done');
+    expect((await openTimeline(room, ana)).last?.verdict).toBe('ok');
     expect(viewOf(ana).vitals.storage).toMatch(/persisted|best effort/);
   }));
 

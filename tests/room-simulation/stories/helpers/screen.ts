@@ -12,6 +12,7 @@ import type { SimulatedRoom } from '../../simulated-room.ts';
 import { describeDifference, screenSnapshotOf } from '../../fuzzer/screen-snapshots.ts';
 import type { Person } from '../../person.ts';
 import { expectOnScreens, expectText, expectWithin, screenWaitMsMax, waitFor } from './story.ts';
+import { timelineOn } from '../../timeline.ts';
 
 /** The session of `person`, who must be a member. */
 export const sessionOf = ({ screen }: Person) => present(screen).session;
@@ -156,12 +157,15 @@ export const peopleExcept = (all: readonly Person[], ...gone: readonly Person[])
 /** The tag of an untrusted text begins with it. It must never reach a screen. */
 const tagMark = '\ufdd0';
 
-/** The first of `words` that the room, its past or its lesson has on this screen, with what surrounds it. */
+/** The first of `words` that the room, its past, its timeline or its lesson has on this screen, with what surrounds it. */
 export function traceOn({ screen }: Person, words: string): string | null {
   const { view, timeTravel, lessons, filterText } = present(screen);
   // No picture of the past draws the invitation of that time.
-  const past = JSON.stringify(timeTravel.run, (key, value) => (key === 'inviteUrl' ? '' : value));
-  const all = JSON.stringify([view, filterText(lessons?.view)]) + past;
+  const { moments, events } = timeTravel.run;
+  const past = JSON.stringify([moments, events], (key, value) =>
+    key === 'inviteUrl' ? '' : value,
+  );
+  const all = JSON.stringify([view, filterText(lessons?.view), timelineOn({ screen })]) + past;
   const index = all.search(new RegExp(`${words}|${tagMark}`));
   return index < 0 ? null : all.slice(Math.max(0, index - 60), index + 60);
 }

@@ -30,6 +30,7 @@ import {
   screenWaitMsMax,
   waitFor,
 } from '../helpers/story.ts';
+import { openTimeline } from '../helpers/timeline.ts';
 
 const noconsensus = { protocol: 'noconsensus' } as const;
 
@@ -68,13 +69,13 @@ test('[NCS1] [NCS2] both sides answer and sell the car, become equal, and fail t
     expect(textsOf(lossesOn(ana))).toContain('lunch: Ben’s “soup” lost to Dan’s “pizza”.');
     await expectText(room, () => ownLossesOn(ben), 'Your “soup” lost to Dan’s “pizza”.');
 
-    present(ben.screen).startLinearizabilityCheck(false);
-    const { verdict, witness } = await waitFor(room, screenWaitMsMax, () => {
-      const { linearizability } = viewOf(ben);
-      return linearizability.state === 'done' && linearizability;
-    });
-    expect(verdict).toBe('violation');
-    expect(witness.map(({ command }) => command).join()).toContain('cas "free"');
+    const { last, operations } = await openTimeline(room, ben);
+    expect(last?.verdict).toBe('violation');
+    expect(last?.title).toContain('cas car');
+    const lost = operations.filter(({ state }) => state === 'lost').map(({ title }) => title);
+    expect(lost).toContainEqual(
+      expect.stringMatching(/^Ben: “put lunch = soup” .* was lost later/),
+    );
   }));
 
 test('[NC2] a stamp that is ahead beats a later write, and a guest without a seat reads why', () =>

@@ -63,8 +63,8 @@ const roomOf = (over: Partial<RoomHeader> = {}) =>
 /** `before` was shown for a minute, and `now` has been shown for `ageMs`. */
 function after(before: StagePicture, now: StagePicture, ageMs: number): HeadlineContext {
   const moments = [
-    { at: 0, picture: before, sent: 0 },
-    { at: 60_000, picture: now, sent: 0 },
+    { at: 0, picture: before },
+    { at: 60_000, picture: now },
   ];
   return { history: { run: { moments, events: [] }, now: 60_000 + ageMs } };
 }

@@ -15,8 +15,6 @@ import {
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { commandSchema, resultSchema } from '#protocols/shared/contract/service/client.ts';
 import { shortCommand } from '#protocols/shared/contract/service/command-text.ts';
-import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
-import { formatWitness } from '#protocols/shared/checking/linearizability/text.ts';
 import { storeEvents } from '#protocols/noconsensus/events.ts';
 import {
   describeMessage,
@@ -327,32 +325,6 @@ describe('a message that Ben’s replica passes on', () => {
       expect(filter()(tagged)).toBe(text.replaceAll('RUDE', '(hidden)'));
     });
   });
-});
-
-test('[T6] a violation of linearizability loses the texts of a removed guest, and keeps its mark', () => {
-  const write = put('RUDE KEY', 'RUDE');
-  const read = { op: 'get', key: 'RUDE KEY' } as const;
-  const found = checkLinearizability([
-    {
-      client: 'a',
-      command: write,
-      calledAt: 1,
-      answeredAt: 2,
-      result: { ok: true, value: 'RUDE' },
-    },
-    {
-      client: 'b',
-      command: read,
-      calledAt: 3,
-      answeredAt: 4,
-      result: { ok: true, value: 'RUDE 2' },
-    },
-  ]);
-  const verdict = tagger.verdict(found, ana);
-  const tagged = verdict.verdict === 'violation' ? formatWitness(verdict) : '';
-  expect(filter()(tagged)).toMatch(/"RUDE KEY".*"RUDE 2" +← cannot be explained/s);
-  room.remove(eve);
-  expect(JSON.stringify(filter()([tagged, verdict]))).not.toContain('RUDE');
 });
 
 describe('a value to which several people appended', () => {

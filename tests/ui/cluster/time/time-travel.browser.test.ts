@@ -13,7 +13,7 @@ test('learns that an entry was removed later, without moving', () => {
       lastIndex: 1,
       commitIndex: 0,
     });
-    history.keep({ ...busyRoomPicture(1), seats: [seatFixture(0, { summary })] }, at, {}, []);
+    history.keep({ ...busyRoomPicture(1), seats: [seatFixture(0, { summary })] }, at, []);
   };
   draw(1, 1);
   const timeTravel = new TimeTravel({

@@ -49,7 +49,7 @@ async function momentsOf(protocol: ProtocolName, lie?: string) {
     ...stepsAt(100, putAction(2, 'pizza')),
   ];
   const pictures = await picturesOf(protocol, steps, 6_000);
-  return pictures.map(({ picture }, at) => ({ at, sent: 0, picture }));
+  return pictures.map(({ picture }, at) => ({ at, picture }));
 }
 
 async function tablesOf(protocol: ProtocolName, seats: readonly SeatView[]) {

@@ -19,7 +19,7 @@ const unfiltered = <T>(data: T): T => data;
 function runOf(minutes: number, seats = 5): StageHistory {
   const history = new PictureHistory();
   for (let n = 0; n * pictureIntervalMs < minutes * 60_000; n++) {
-    history.keep(busyRoomPicture(n, seats), n * pictureIntervalMs, { all: n * 50 }, []);
+    history.keep(busyRoomPicture(n, seats), n * pictureIntervalMs, []);
   }
   return history.filteredBy(unfiltered);
 }
@@ -63,8 +63,8 @@ describe('the history of a screen', () => {
 test('the first picture of an epoch has no message of the one before', () => {
   const history = new PictureHistory();
   const room = busyRoomPicture(1);
-  history.keep({ ...room, flights: [{ id: 1 }] }, 1_000, {}, []);
-  history.keep({ ...room, flights: [], header: { ...room.header, epoch: 9 } }, 2_000, {}, []);
+  history.keep({ ...room, flights: [{ id: 1 }] }, 1_000, []);
+  history.keep({ ...room, flights: [], header: { ...room.header, epoch: 9 } }, 2_000, []);
   expect(stagePictureAt(history.filteredBy(unfiltered), 2_000).flights).toEqual([]);
 });
 
@@ -97,14 +97,9 @@ describe('a leader that was cut off', () => {
   });
   const history = new PictureHistory();
   const room = busyRoomPicture(1);
-  history.keep({ ...room, seats: [seatFixture(0, { summary: leads })] }, 1_000, {}, []);
-  history.keep(
-    { ...room, seats: [seatFixture(0, { summary: leads, stale: true })] },
-    5_000,
-    {},
-    [],
-  );
-  history.keep({ ...room, seats: [seatFixture(0, { summary: follows, silence })] }, 10_000, {}, []);
+  history.keep({ ...room, seats: [seatFixture(0, { summary: leads })] }, 1_000, []);
+  history.keep({ ...room, seats: [seatFixture(0, { summary: leads, stale: true })] }, 5_000, []);
+  history.keep({ ...room, seats: [seatFixture(0, { summary: follows, silence })] }, 10_000, []);
   const seatAt = (time: number) =>
     stagePictureAt(history.filteredBy(unfiltered), time)?.laterLogs[0];
 
@@ -119,8 +114,8 @@ describe('a leader that was cut off', () => {
   test('does not count an entry as removed because the next epoch has another at its index', () => {
     const epochs = new PictureHistory();
     const header = { ...room.header, epoch: room.header.epoch + 1 };
-    epochs.keep({ ...room, seats: [seatFixture(0, { summary: silence.summary })] }, 1_000, {}, []);
-    epochs.keep({ ...room, header, seats: [seatFixture(0, { summary: follows })] }, 5_000, {}, []);
+    epochs.keep({ ...room, seats: [seatFixture(0, { summary: silence.summary })] }, 1_000, []);
+    epochs.keep({ ...room, header, seats: [seatFixture(0, { summary: follows })] }, 5_000, []);
     expect(
       stagePictureAt(epochs.filteredBy(unfiltered), 1_000)?.removed.get(testMemberId(0)),
     ).toEqual(new Map());
@@ -149,7 +144,7 @@ test('an election is one milestone, and so are faults at the same moment', () =>
       [busyRoomPicture(1), 700],
       [busyRoomPicture(2), 900],
     ] as const)
-      history.keep({ ...room, header: { ...room.header, protocol } }, at, {}, events);
+      history.keep({ ...room, header: { ...room.header, protocol } }, at, events);
     return milestonesOf(history.filteredBy(unfiltered)).map(
       ({ tone, moment }) => `${tone} ${moment}`,
     );

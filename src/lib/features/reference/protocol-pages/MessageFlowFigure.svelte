@@ -1,13 +1,25 @@
 <script lang="ts">
   import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
   import type { Guide } from '#protocols/shared/contract/display/guide.ts';
+  import { seconds } from '#protocols/shared/contract/display/words.ts';
   import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { flowFaultsOf, recordMessageFlow, type FlowFault } from './message-flow.ts';
-  import { flowFaultTitle, flowLanesOf, messageMeaningsIn } from './message-flow-text.ts';
-  import MessageFlowDiagram from './MessageFlowDiagram.svelte';
+  import MessageFlowDiagram from '#ui/cluster/diagram/MessageFlowDiagram.svelte';
+  import {
+    flowFaultsOf,
+    recordMessageFlow,
+    type FlowFault,
+    type FlowParticipant,
+  } from './message-flow.ts';
+  import {
+    describeFlowStep,
+    flowFaultTitle,
+    flowLanesOf,
+    messageCountsIn,
+    messageMeaningsIn,
+  } from './message-flow-text.ts';
 
   /** Simulates one decision of the protocol under the selected fault, and draws its messages. */
   const { harness, guide }: { harness: AnyHarness; guide: Guide } = $props();
@@ -17,6 +29,24 @@
   let fault = $state<FlowFault>('none');
   const flow = $derived(recordMessageFlow(harness, guide, fault));
   const value = $derived(protocol.instances?.values[1]);
+  const lanes = $derived(
+    flowLanesOf(flow, protocol).map((lane) => {
+      return { ...lane, isClient: lane.party === 'client', isDown: lane.party === flow.crashed };
+    }),
+  );
+  const laneOf = (party: FlowParticipant): number =>
+    lanes.findIndex((lane) => lane.party === party);
+  const steps = $derived(
+    flow.steps.map((step) => ({
+      names: messageCountsIn(step).map(({ name, count }) => ({ name, aside: `×${count}` })),
+      remark: step.waitedTicks > 0 ? `${seconds(step.waitedTicks)} later` : '',
+      description: describeFlowStep(step, flow),
+      arrows: step.messages.map(({ from, to }) => {
+        return { from: laneOf(from), to: laneOf(to), isLost: to === flow.crashed };
+      }),
+      checked: step.deciders.map(laneOf),
+    })),
+  );
 </script>
 
 <section class="surface" aria-labelledby="flow">
@@ -35,7 +65,7 @@
     </a>
   </div>
   {#key flow}
-    <MessageFlowDiagram {flow} lanes={flowLanesOf(flow, protocol)} />
+    <MessageFlowDiagram {lanes} {steps} />
     <dl class="small">
       {#each messageMeaningsIn(flow, protocol, guide) as { name, meaning } (name)}
         <div>

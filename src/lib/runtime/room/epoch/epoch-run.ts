@@ -12,7 +12,6 @@ import {
   type DeviceSettings,
   type RoomDeskCommand,
 } from '#runtime/controls/actions.ts';
-import type { HistoryPage } from '#runtime/tab/client/client-history.ts';
 import { ClientMachine, type ClientMachineEvent } from '#runtime/tab/client/client-machine.ts';
 import {
   codeMissingText,
@@ -210,11 +209,6 @@ export class EpochRun {
   /** The id that this tab's client puts in its commands. */
   get client(): ClientId {
     return this.#client.id;
-  }
-
-  /** The operations of this tab's client and their answers, from operation `first` on. */
-  history(first: number): Promise<HistoryPage> {
-    return this.#client.history(first);
   }
 
   setTime(time: TimeMode): void {

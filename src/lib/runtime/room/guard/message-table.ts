@@ -103,15 +103,11 @@ export const roomMessageRules: Readonly<Record<RoomMessage['type'], MessageRule>
     answersMax: 16,
   },
 
-  // Histories and recordings are fetched chunk by chunk, with one request in flight.
-  historyWanted: { from: all, kB: 0.2, rate: [20, 4], travels: 'to one' },
-  history: {
-    from: all,
-    kB: messageKB,
-    rate: [20, 1_000],
-    travels: 'to one',
-    answers: 'historyWanted',
-  },
+  // Operations. A client sends at most four reports a second, and answers each question with one more.
+  operations: { from: all, kB: 36, rate: [28, 400], travels: 'to all' },
+  operationsWanted: { from: all, kB: 0.3, rate: [10, 3], travels: 'to one' },
+
+  // Recordings are fetched chunk by chunk, with one request in flight.
   recordingWanted: { from: facilitators, kB: 0.2, rate: [20, 4], travels: 'to one' },
   recording: {
     from: all,

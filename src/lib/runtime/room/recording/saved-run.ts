@@ -75,7 +75,10 @@ export async function buildSavedRun(
   const nameOf = (id: MemberId): string => session.moderation.names.get(id) ?? numbered(id);
   const anonymizer = options.anonymous ? new Anonymizer(numbered, options.keptTexts) : null;
 
-  const answers = await answersTo(session, nameOf, options);
+  const [answers] = await Promise.all([
+    answersTo(session, nameOf, options),
+    session.operations.catchUpWithAll(inputBudgets.saving.operationsMsMax),
+  ]);
   const events = await packRecord(record, anonymizer, options);
   const sanitizer = new RecordingSanitizer({
     current: () => session.run?.genesis ?? null,

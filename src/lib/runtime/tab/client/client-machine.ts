@@ -1,5 +1,5 @@
 /** The page's interface to the tab's client: commands, results, and the connections to the replicas. */
-import type { ReadMode } from '#protocols/shared/contract/service/client.ts';
+import type { ReadMode, ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import {
   clientId,
@@ -10,7 +10,6 @@ import {
 import type { TimeoutStretch } from '#protocols/shared/contract/timing.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { DeviceSettings } from '#runtime/controls/actions.ts';
-import type { HistoryPage } from './client-history.ts';
 import { signingDomainOf } from '../epoch-keys.ts';
 import type { ReplicaMachine } from '../replica/replica-machine.ts';
 import type { ClientLoadOptions } from './load.ts';
@@ -26,9 +25,20 @@ import type { WorkerHandle } from '#runtime/platform/platform.ts';
 
 export type SettledCommand = Extract<FromClientWorker, { type: 'settled' }>;
 
+/** The course of an operation: its call, each time that it is sent, and its answer. */
+export type OperationEvent =
+  | {
+      readonly type: 'called';
+      readonly id: number;
+      readonly command: Command;
+      readonly served: ServedReadMode;
+    }
+  | Extract<FromClientWorker, { type: 'requested' | 'settled' }>;
+
 /** The events of a client for its owner: the messages of its worker, or `codeMissing` if its script did not load. */
 export type ClientMachineEvent =
-  | Exclude<FromClientWorker, { readonly type: 'loaded' | 'history' }>
+  | Exclude<FromClientWorker, { readonly type: 'loaded' }>
+  | OperationEvent
   | { readonly type: 'codeMissing' };
 
 export interface ClientMachineOptions {
@@ -50,7 +60,6 @@ export class ClientMachine {
   readonly #windows = new FlowWindows();
   #nextId = 1;
   readonly id: ClientId;
-  readonly #pages = new Map<number, (page: HistoryPage) => void>();
   #loaded: (report: ClientLoadReport) => void = () => undefined;
 
   /** Starts a new session in a new worker. */
@@ -93,6 +102,7 @@ export class ClientMachine {
    */
   submit(command: Command): number {
     const id = this.#nextId++;
+    this.#emit({ type: 'called', id, command, served: 'log' });
     this.#post({ type: 'submit', id, command });
     return id;
   }
@@ -100,21 +110,15 @@ export class ClientMachine {
   /** Reads `key` without a log entry, in one of the protocol's `readModes`. Answered like a command. */
   query(key: string, read: ReadMode): number {
     const id = this.#nextId++;
+    this.#emit({ type: 'called', id, command: { op: 'get', key }, served: read });
     this.#post({ type: 'query', id, key, read });
     return id;
   }
 
-  /** Runs a load and resolves to its measurements. One load at a time. */
+  /** Runs a load and resolves to its measurements. One load at a time. Its commands cause no events. */
   load(options: ClientLoadOptions): Promise<ClientLoadReport> {
     this.#post({ type: 'load', ...options });
     return new Promise((resolve) => (this.#loaded = resolve));
-  }
-
-  /** The recorded history, from operation `first` on. */
-  history(first: number): Promise<HistoryPage> {
-    const id = this.#nextId++;
-    this.#post({ type: 'history', id, first });
-    return new Promise((resolve) => this.#pages.set(id, resolve));
   }
 
   /** Connects the client directly to the tab's own replica, which has just started; `null`: it is gone. */
@@ -167,7 +171,6 @@ export class ClientMachine {
       this.#unconfirmed = null;
       if (data.type === 'read') this.#windows.confirm(data);
       if (data.type === 'loaded') this.#loaded(data.report);
-      else if (data.type === 'history') this.#resolvePage(data.id, data.page);
       else this.#emit(data);
     };
     worker.onerror = ({ message }) => {
@@ -175,11 +178,6 @@ export class ClientMachine {
       if (!message) this.#emit({ type: 'codeMissing' });
     };
     return worker;
-  }
-
-  #resolvePage(id: number, page: HistoryPage): void {
-    this.#pages.get(id)?.(page);
-    this.#pages.delete(id);
   }
 
   #post(message: ToClientWorker): void {

@@ -1,11 +1,6 @@
 /** The program of the client's worker: the pure client, its timer, and its connections to the replicas. */
 import { Client } from '#protocols/shared/client/core.ts';
-import {
-  isQuery,
-  type ClientEffect,
-  type Result,
-  type ServedReadMode,
-} from '#protocols/shared/contract/service/client.ts';
+import { isQuery, type ClientEffect } from '#protocols/shared/contract/service/client.ts';
 import { type Command, isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
 import {
   rescaleTicks,
@@ -19,7 +14,6 @@ import { createEpochSigner } from '#runtime/host/crypto/signatures.ts';
 import type { AddressedReply } from '#runtime/host/environment.ts';
 import { decodeReplies, encodeJson, isHostileDecodeError } from '#runtime/host/wire.ts';
 import { ReadReceipts } from '../flow-control.ts';
-import { ClientHistory } from './client-history.ts';
 import { ClientLoad } from './load.ts';
 import type {
   FromClientWorker,
@@ -37,8 +31,6 @@ type Settled = Extract<FromClientWorker, { type: 'settled' }>;
 interface Submitted {
   readonly id: number | null;
   readonly at: number;
-  /** Index in the history; `null` if it is not recorded. */
-  readonly historyIndex: number | null;
   sends: number;
 }
 
@@ -48,7 +40,6 @@ export class ClientProcess {
   readonly #queried = new Map<number, Submitted>();
   readonly #platform: Platform;
   readonly #clock: Clock;
-  readonly #history: ClientHistory;
   readonly #receipts: ReadReceipts;
   #boot: Boot | null = null;
   #client: Client | null = null;
@@ -67,13 +58,8 @@ export class ClientProcess {
   #stretch = 1;
 
   constructor(platform: Platform, post: (message: FromClientWorker) => void) {
-    const { clock } = platform;
     this.#platform = platform;
-    this.#clock = clock;
-    this.#history = new ClientHistory(
-      () => clock.now(),
-      () => clock.wallClock(),
-    );
+    this.#clock = platform.clock;
     this.#post = post;
     this.#receipts = new ReadReceipts(post);
   }
@@ -121,10 +107,6 @@ export class ClientProcess {
         return this.#onOwnAway();
       case 'replicaWoke':
         return this.#onOwnBack();
-      case 'history': {
-        const page = this.#history.page(message.first);
-        return this.#post({ type: 'history', id: message.id, page });
-      }
     }
   }
 
@@ -165,17 +147,14 @@ export class ClientProcess {
     if (!client) return;
     const at = this.#clock.now();
     const first = client.nextSeq;
-    for (const [i, command] of commands.entries()) {
-      const historyIndex = this.#history.called(command, 'log');
-      this.#submitted.set(first + i, { id, at, historyIndex, sends: 0 });
-    }
+    for (const i of commands.keys()) this.#submitted.set(first + i, { id, at, sends: 0 });
     const timeOfDay = this.#boot?.isStamping ? this.#clock.wallClock() + this.#offsetMs : null;
     this.#perform(client.submit(commands, timeOfDay));
   }
 
-  /** Answers at once, because no replica would. The command gets no `seq` and no place in the history. */
+  /** Answers at once, because no replica would. The command gets no `seq`. */
   #refuseLongCommand(id: number): void {
-    const unsent = { id, at: this.#clock.now(), historyIndex: null, sends: 0 };
+    const unsent = { id, at: this.#clock.now(), sends: 0 };
     const result = { ok: false, error: 'command-too-long', value: null } as const;
     this.#settle(unsent, { served: 'log', index: 0, result, tentative: false });
   }
@@ -183,8 +162,7 @@ export class ClientProcess {
   #query({ id, key, read }: Extract<ToClientWorker, { type: 'query' }>): void {
     const client = this.#client;
     if (!client) return;
-    const historyIndex = this.#history.called({ op: 'get', key }, read);
-    this.#queried.set(client.nextQueryId, { id, at: this.#clock.now(), historyIndex, sends: 0 });
+    this.#queried.set(client.nextQueryId, { id, at: this.#clock.now(), sends: 0 });
     this.#perform(client.query(key, read));
   }
 
@@ -258,6 +236,7 @@ export class ClientProcess {
 
   #perform(effects: readonly ClientEffect[]): void {
     const loaded: number[] = [];
+    this.#reportRequests(effects);
     for (const effect of effects) {
       switch (effect.type) {
         case 'send':
@@ -273,7 +252,6 @@ export class ClientProcess {
           const submitted = this.#submitted.get(effect.seq);
           if (!submitted) break;
           this.#submitted.delete(effect.seq);
-          this.#record(submitted, 'log', effect.result);
           if (submitted.id === null) loaded.push(this.#clock.now() - submitted.at);
           else this.#settle(submitted, { ...effect, served: 'log' });
           break;
@@ -281,9 +259,7 @@ export class ClientProcess {
         case 'answered': {
           const queried = this.#queried.get(effect.query);
           this.#queried.delete(effect.query);
-          if (!queried) break;
-          this.#record(queried, effect.served, effect.result);
-          this.#settle(queried, effect);
+          if (queried) this.#settle(queried, effect);
           break;
         }
       }
@@ -291,8 +267,18 @@ export class ClientProcess {
     if (loaded.length > 0) this.#load?.settled(loaded);
   }
 
-  #record({ historyIndex }: Submitted, served: ServedReadMode, result: Result): void {
-    if (historyIndex !== null) this.#history.answered(historyIndex, served, result);
+  /** Tells the page where `effects` send each command, with one message for all its receivers. */
+  #reportRequests(effects: readonly ClientEffect[]): void {
+    const sent = new Map<number, { readonly seq: number; readonly to: readonly ReplicaId[] }>();
+    for (const effect of effects) {
+      if (effect.type !== 'send') continue;
+      for (const request of effect.requests) {
+        const seq = isQuery(request) ? request.query : request.seq;
+        const id = (isQuery(request) ? this.#queried : this.#submitted).get(seq)?.id;
+        if (id) sent.set(id, { seq, to: [...(sent.get(id)?.to ?? []), effect.to] });
+      }
+    }
+    for (const [id, request] of sent) this.#post({ type: 'requested', id, ...request });
   }
 
   #settle(

@@ -3,6 +3,7 @@ import { forgetAllSeats } from '#runtime/room/seats/seats.ts';
 import { browserStorage, tabStorage } from '#runtime/platform/site-data.ts';
 import { forgetOfflineCopy } from '#runtime/version/offline-copy.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
+import { forgetPlayedFiles } from '#ui/base/work/played-file.ts';
 import { forgetRefusedWork } from '#ui/base/work/stored-work.ts';
 
 /** A static host may serve other pages from the same origin. Their storage items are not ours to delete. */
@@ -24,6 +25,7 @@ export async function forgetMe(): Promise<string> {
   }
   for (const key of tabStorage.keys()) if (tabWorkPattern.test(key)) tabStorage.drop(key);
   forgetRefusedWork();
+  await forgetPlayedFiles();
   if (left.length === 0) await forgetOfflineCopy();
   return left.length === 0
     ? 'Your keys, logs, agendas, code and progress are deleted from this browser.'

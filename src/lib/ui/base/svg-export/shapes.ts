@@ -12,7 +12,6 @@ import {
 /** The only attributes that are copied, so that no label, title or id reaches the file. */
 const geometryOf: Readonly<Record<string, readonly string[]>> = {
   path: ['d'],
-  line: ['x1', 'y1', 'x2', 'y2'],
   circle: ['cx', 'cy', 'r'],
   rect: ['x', 'y', 'width', 'height', 'rx'],
   polyline: ['points'],
@@ -60,7 +59,27 @@ function shapeMarkup(shape: Element, outer: DOMMatrix, inherited: PaintEffects):
     return layers.map((paint) => textMarkup(shape, style, matrix, paint)).join('');
   }
   const paint = { fill: 'none', ...fill, ...stroke };
+  if (isLine) return lineMarkup(shape, style, matrix, { paint, effects });
   return svgElement(shape.localName, { ...placedGeometryOf(shape, style, matrix), ...paint });
+}
+
+/** A line may have its ends in percent, and a marker as its head. Slide programs know neither. */
+function lineMarkup(
+  line: SVGLineElement,
+  style: CSSStyleDeclaration,
+  matrix: DOMMatrix,
+  { paint, effects }: { readonly paint: SvgAttributes; readonly effects: PaintEffects },
+): string {
+  const ends = [line.x1, line.y1, line.x2, line.y2].map(({ baseVal }) => rounded(baseVal.value));
+  const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = ends;
+  const markup = svgElement('line', { x1, y1, x2, y2, transform: transformOf(matrix), ...paint });
+  const marker = document.getElementById(/#([^")]+)/.exec(style.markerEnd)?.[1] ?? '');
+  if (!marker) return markup;
+  const degrees = marker.hasAttribute('orient')
+    ? (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI
+    : 0;
+  const atEnd = matrix.translate(x2, y2).rotate(degrees).scale(parseFloat(style.strokeWidth));
+  return markup + [...marker.children].map((child) => shapeMarkup(child, atEnd, effects)).join('');
 }
 
 function placedGeometryOf(

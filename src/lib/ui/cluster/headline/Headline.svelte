@@ -101,6 +101,12 @@
     }
     return (shown.blamed && remediesFor?.(shown.blamed)) ?? [];
   });
+
+  function actionNow(): HeadlineRemedy | undefined {
+    const { run, shownAt } = timeTravel();
+    if (!run.timeline?.isAnybodyWaitingAt(shownAt)) return;
+    return { label: 'See the waiting write', onPress: () => timeTravel().openTimeline('waiting') };
+  }
 </script>
 
 <div class={['headline', { wall: isWall, covered: slowWrite }]} {@attach !isWall && fitToHeight}>
@@ -131,7 +137,7 @@
         <Text value={offer.label} />
       </button>
     {/if}
-    <span class="why"><WhyButton about={titleText(shown)} why={shown.why} /></span>
+    <span class="why"><WhyButton about={titleText(shown)} why={shown.why} {actionNow} /></span>
   {/if}
 </div>
 

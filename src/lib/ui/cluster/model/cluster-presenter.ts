@@ -42,6 +42,7 @@ import {
 } from '#ui/cluster/lies/drawn-lie.ts';
 import { withoutAbsentReceivers } from '#ui/cluster/lies/told-lies.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
+import type { ObservedEpoch, TimelineRecorder } from '#ui/cluster/timeline/timeline-recorder.ts';
 import type { CommandHistory } from './events/command-history.ts';
 import type { EventLog } from './events/event-log.ts';
 import { EventLogger } from './events/event-logger.ts';
@@ -55,11 +56,14 @@ import { stagePictureOf } from './stage-picture.ts';
 export interface PresenterOptions {
   readonly eventLog: EventLog;
   readonly commands: CommandHistory;
+  readonly timeline: TimelineRecorder;
   readonly name: (id: MemberId) => string;
   /** Whether a replica takes requests from this screen. */
   readonly isOurs: (id: ReplicaId) => boolean;
   /** Whether the updates of `id` arrive although its link to the observer is cut. */
   readonly seesAcross?: (id: MemberId) => boolean;
+  /** Set by a driver that changes the model itself, and so must show each state to the timeline. */
+  readonly hasFrames?: true;
   /** The maximum number of steps that the diagram keeps. The default suits a live screen. */
   readonly pointsMax?: number;
 }
@@ -75,6 +79,8 @@ export interface OwnLies {
 
 export class ClusterPresenter {
   model: ClusterModel;
+  /** What the timeline keeps of this epoch. */
+  observed: ObservedEpoch;
   lieSchedule = emptyLieSchedule;
   readonly logger: EventLogger;
   readonly proposals: ProposalIndex;
@@ -102,6 +108,7 @@ export class ClusterPresenter {
       eventLog.now,
       pointsMax,
     );
+    this.observed = options.timeline.begin(this.state, this.#chart, eventLog.now());
   }
 
   /** Ends the epoch of `before`, and returns the presenter of `epoch`. After a reload, the diagram goes on. */
@@ -111,9 +118,11 @@ export class ClusterPresenter {
     options: PresenterOptions,
   ): ClusterPresenter {
     before?.advance(Infinity);
+    options.timeline.lacksOperations ||= !epoch.hasOperations;
     if (before && isSame(before.state.genesis, epoch.genesis)) {
       before.model = new ClusterModel(epoch, options.eventLog.now());
       before.#order = new CausalOrderBuffer(epoch.self, 0, options.seesAcross);
+      before.observed = options.timeline.begin(before.state, before.#chart, options.eventLog.now());
       options.commands.clear();
       return before;
     }
@@ -139,12 +148,15 @@ export class ClusterPresenter {
 
   /** Takes an event of this epoch. Returns `false` if it only confirms the picture, as a heartbeat does. */
   add(event: ClusterEvent): boolean {
-    const { eventLog, commands } = this.#options;
+    const { eventLog, commands, timeline } = this.#options;
     const now = eventLog.now();
     const before = this.state;
     if (isSeatUpdate(event)) return this.#buffer(event, now);
     this.#apply(event, now);
     switch (event.type) {
+      case 'operations':
+        timeline.addOperations(event, now);
+        return false;
       case 'declared':
         if (isSame(seatIn(before, event.from).declaration, event.declaration)) break;
         this.logger.forensics({ ...event, before: seatIn(before, event.from).declaration });
@@ -200,6 +212,7 @@ export class ClusterPresenter {
     const { protocol } = this.state.genesis;
     for (const received of cut.updates) this.#show(received);
     this.#chart.addCut(cut);
+    this.observed.addSteps(cut.steps);
     for (const { update } of cut.updates)
       if (!isCorroborated([this.#claimSource(update.from)])) this.#chart.limit(update.from);
     this.logger.addCut(cut, protocol);
@@ -249,6 +262,7 @@ export class ClusterPresenter {
   #apply(event: ClusterEvent, now: number): void {
     const { reportedFork: before } = this.state;
     this.model.apply(event, now);
+    if (!this.#options.hasFrames) this.observed.observe(this.state, now);
     const { reportedFork } = this.state;
     if (reportedFork && !before) this.logger.reportedFork(reportedFork);
   }

@@ -15,10 +15,8 @@
   } from '#ui/base/kit/text/durations.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { getTimeTravel } from './time-travel-context.ts';
-  import { timelineWindowEnd } from './timeline-layout.ts';
   import PlaybackControls from './PlaybackControls.svelte';
   import TimeSlider from './TimeSlider.svelte';
-  import TimelineOverview from './TimelineOverview.svelte';
 
   /** Lets the user view the past, as in a video player, while the room runs on. `header` is `null` outside a room. */
   interface Props {
@@ -41,15 +39,6 @@
   /** The live slider advances in steps of this many ms, because continuous movement would drain a phone's battery. */
   const turnMs = $derived(header || now > 5_000 ? 5_000 : 500);
   const end = $derived(header || status ? Math.ceil((now + 1) / turnMs) * turnMs : now);
-  /** The time span of the slider: the whole run, but at most 90 seconds. */
-  const spanMs = $derived(Math.min(90_000, Math.max(header ? 15_000 : 1, end - first)));
-  let shownTo = Infinity;
-  const to = $derived.by(
-    () =>
-      (shownTo = past
-        ? timelineWindowEnd(shownTo, timeTravel.position, { first, end, spanMs })
-        : end),
-  );
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (after a click, Space plays, as in every player) -->
@@ -95,8 +84,7 @@
     </button>
   {/if}
   <div class="sliders">
-    {#if past && now - first > spanMs}<TimelineOverview {timeTravel} from={to - spanMs} {to} />{/if}
-    <TimeSlider {timeTravel} from={to - spanMs} {to} {now} />
+    <TimeSlider {timeTravel} from={first} to={Math.max(end, first + 1)} {now} />
   </div>
 </section>
 
@@ -177,7 +165,7 @@
 
     p:not(.has-note),
     p > :global(:not(.remark)),
-    .sliders :global(:is(.scale, .whole)) {
+    .sliders :global(.scale) {
       display: none;
     }
 

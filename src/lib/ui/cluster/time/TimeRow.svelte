@@ -5,12 +5,13 @@
   import LookBackButton from './LookBackButton.svelte';
   import PlayButton from './PlayButton.svelte';
   import TimeBar from './TimeBar.svelte';
+  import TimelineButton from './TimelineButton.svelte';
   import TimeShortcuts from './TimeShortcuts.svelte';
   import { getTimeTravel } from './time-travel-context.ts';
 
   /**
-   * The row below the ring: the log strip and *Look back*, or the time bar in the strip's place. The bar may be higher
-   * than the strip. A saved run has both. On a phone that is held upright, the screen puts {@link LookBackButton} into
+   * The row below the ring: the log strip, *What happened* and *Look back*, or the time bar in the strip's place. The bar may be higher
+   * than the strip. A saved run has both. On a phone that is held upright, the screen puts both buttons into
    * its last row, so this row has none.
    */
   type Props = ComponentProps<typeof LogStrip> & ComponentProps<typeof TimeBar>;
@@ -34,9 +35,7 @@
   {:else if !timeTravel.isOpen}
     <PlayButton {timeTravel} />
   {/if}
-  {#if !isSaved}
-    <div class="way"><LookBackButton /></div>
-  {/if}
+  <div class="way row"><TimelineButton /><LookBackButton /></div>
 </div>
 
 <style>
@@ -59,8 +58,17 @@
     min-width: 0;
   }
 
+  .way {
+    gap: 0;
+  }
+
   .saved {
-    display: block;
+    flex-wrap: wrap;
+    row-gap: 0;
+  }
+
+  .saved .strip {
+    flex-basis: 100%;
   }
 
   @media (--phone) {

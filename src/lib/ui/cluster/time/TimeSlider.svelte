@@ -3,8 +3,8 @@
   import { formatAgo, formatClockTime, wallClockOf } from '#ui/base/kit/text/durations.ts';
   import { withoutRuleIds } from '#ui/base/kit/text/rule-ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { nearestEventAt, xToTime, timeToX } from './timeline-layout.ts';
-  import TimelineChart from './TimelineChart.svelte';
+  import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
+  import { timeToX, xToTime } from './time-scale.ts';
 
   /** The slider of the time bar. On hover, a tooltip shows the time and the nearest event. */
   interface Props {
@@ -27,16 +27,21 @@
   const run = $derived(timeTravel.run);
   const past = $derived(timeTravel.picture !== null);
   const at = $derived(past ? timeTravel.position : now);
-  const near = $derived(pointed === null ? null : nearestEventAt(run, frame, pointed, reach));
+  const near = $derived(pointed === null ? null : nearestEventAt(pointed));
   /** Formats a moment of the run as a time of day. */
   const dated = (moment: number) => formatClockTime(wallClockOf(run, moment));
+
+  function nearestEventAt(x: number): EventLogLine | undefined {
+    const away = ({ moment }: EventLogLine): number => Math.abs(timeToX(frame, moment) - x);
+    return run.events.filter((line) => away(line) <= reach).sort((a, b) => away(a) - away(b))[0];
+  }
 
   function drag(event: PointerEvent & { currentTarget: HTMLElement }) {
     const { left } = event.currentTarget.getBoundingClientRect();
     const x = Math.min(width, Math.max(0, event.clientX - left));
     pointed = x;
     if (event.buttons === 0) return;
-    const moment = nearestEventAt(run, frame, x, reach)?.moment ?? xToTime(frame, x);
+    const moment = nearestEventAt(x)?.moment ?? xToTime(frame, x);
     if (past || !isLive(moment)) timeTravel.seek(moment);
   }
 
@@ -68,7 +73,6 @@
   onpointerup={release}
   onpointerleave={() => (pointed = null)}
 >
-  {#if width > 0}<TimelineChart {run} {frame} />{/if}
   <p class="scale number">
     {#if timeTravel.isOpen}
       <span><Text value={formatAgo(now - from)} /></span>
@@ -94,7 +98,8 @@
     position: relative;
     min-width: 0;
     margin-inline: var(--s2);
-    background: linear-gradient(var(--line) 0 0) 0 36px / 100% 12px no-repeat;
+    padding-top: 30px;
+    background: linear-gradient(var(--line-strong) 0 0) 0 16px / 100% 4px no-repeat;
     cursor: ew-resize;
     touch-action: pan-y;
     user-select: none;
@@ -110,22 +115,11 @@
 
   .playhead {
     position: absolute;
-    inset: 4px auto auto -1.5px;
-    width: 3px;
-    height: 38px;
-    background: var(--ink);
-  }
-
-  .playhead::after {
-    position: absolute;
-    top: 100%;
-    left: 50%;
+    inset: 10px auto auto -8px;
     width: 16px;
     height: 16px;
     background: var(--ink);
     border-radius: 50%;
-    content: '';
-    translate: -50% -50%;
   }
 
   .tip {

@@ -20,6 +20,7 @@ import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
+import type { TimelineRecorder } from '#ui/cluster/timeline/timeline-recorder.ts';
 import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 
 /** What a stage draws of one moment. */
@@ -70,8 +71,6 @@ export interface PastStagePicture extends StagePicture, Hindsight {
 export interface HistoryMoment {
   readonly at: number;
   readonly picture: StagePicture;
-  /** The total number of messages that the replicas had sent by this moment, as far as the screen knew. */
-  readonly sent: number;
 }
 
 export interface StageHistory {
@@ -79,6 +78,8 @@ export interface StageHistory {
   readonly moments: readonly HistoryMoment[];
   /** What happened, in words, oldest first. */
   readonly events: readonly EventLogLine[];
+  /** The clients' operations, the leaders and the faults. Absent where a screen offers no timeline. */
+  readonly timeline?: TimelineRecorder;
   /** Whether the history has a picture for every change. A live room's history has only periodic samples. */
   readonly isExact?: boolean;
   /** The wall-clock time of time 0, in ms since 1970. Set only outside a live room. */

@@ -70,6 +70,8 @@ export class TimeTravel {
   isShared = $state(false);
   /** Whether this screen follows the facilitator's. */
   isFollowing = $state(false);
+  /** Set while *What happened* is open, with the operation that it shows first. */
+  timeline = $state.raw<{ readonly first: 'waiting' | null } | null>(null);
   /** Whether the user has opened the time bar. Only a simulated cluster needs this, because it has no live mode. */
   #isBarWanted = $state(false);
   readonly #options: TimeTravelOptions;
@@ -107,13 +109,20 @@ export class TimeTravel {
 
   /** Opens the time bar. In a room, this pauses the view. A simulated cluster keeps playing. */
   openBar(): void {
-    if (this.isOpen) this.show(this.#end);
+    if (this.isOpen) this.show(this.end);
     else this.#isBarWanted = true;
   }
 
   closeBar(): void {
     if (this.isOpen) this.live();
     else this.#isBarWanted = false;
+  }
+
+  /** Opens *What happened*. A simulated or a saved run pauses meanwhile. */
+  openTimeline(first: 'waiting' | null = null): void {
+    if (!this.isOpen && this.isPlaying) this.toggle();
+    this.publish();
+    this.timeline = { first };
   }
 
   /** Updates {@link run}. Called whenever the room is drawn. */
@@ -135,7 +144,7 @@ export class TimeTravel {
   }
 
   /** The newest moment that can be shown. */
-  get #end(): number {
+  get end(): number {
     const { end, moments } = this.#options.run();
     return this.isOpen ? this.#pageClock.now() : (end ?? moments.at(-1)?.at ?? 0);
   }
@@ -184,18 +193,18 @@ export class TimeTravel {
     const left = moments.filter((moment) => (by > 0 ? moment > from : moment < from));
     if (left.length > 0) this.show(by > 0 ? Math.min(...left) : Math.max(...left));
     else if (by < 0) this.show(-Infinity);
-    else if (simulated && from >= this.#end) this.show(simulated.nextMilestone());
+    else if (simulated && from >= this.end) this.show(simulated.nextMilestone());
     else this.live();
   }
 
   /** Plays or pauses this view. The room goes on. */
   toggle(): void {
-    if (!this.picture) return this.show(this.#end);
+    if (!this.picture) return this.show(this.end);
     this.#stopFollowing();
     this.isPlaying = !this.isPlaying;
     const { simulated } = this.#options;
     const at = this.#shownTime;
-    const isAtEnd = this.isPlaying && at >= this.#end;
+    const isAtEnd = this.isPlaying && at >= this.end;
     if (isAtEnd) simulated?.resume();
     // Pressing Play at the end of a saved run restarts it from the beginning.
     this.#jumpTo(isAtEnd && !simulated ? -Infinity : at);
@@ -265,7 +274,7 @@ export class TimeTravel {
     const [first] = moments;
     if (!first) return;
     this.#stopPlaying?.();
-    const at = Math.min(Math.max(to, first.at), this.#end);
+    const at = Math.min(Math.max(to, first.at), this.end);
     const rate = this.isPlaying ? this.rate : 0;
     this.clock = { at, since: this.#pageClock.now(), rate };
     this.#draw(at);
@@ -277,13 +286,13 @@ export class TimeTravel {
   #tick(): void {
     const at = this.#shownTime;
     const { simulated } = this.#options;
-    const goesOn = at >= this.#end && simulated?.goOn(at);
+    const goesOn = at >= this.end && simulated?.goOn(at);
     const stop = simulated?.stops().find((stop) => stop > this.position && stop <= at);
     if (stop !== undefined) this.show(stop);
-    else if (at < this.#end) this.#draw(at);
+    else if (at < this.end) this.#draw(at);
     // If the simulation is too slow, the clock waits for it.
-    else if (goesOn && at - this.#end >= 1) this.#jumpTo(at);
-    else if (goesOn) this.#draw(this.#end);
+    else if (goesOn && at - this.end >= 1) this.#jumpTo(at);
+    else if (goesOn) this.#draw(this.end);
     else if (this.isFollowing) this.#returnToLive();
     else this.live();
   }

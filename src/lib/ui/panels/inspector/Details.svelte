@@ -22,8 +22,7 @@
     readonly machines?: readonly SeatView[];
     readonly seatActions?: Snippet<[SeatView]>;
     readonly ownReplica?: Snippet;
-    /** The check of linearizability, and more rows for the facts of the cluster. */
-    readonly check?: Snippet;
+    /** More rows for the facts of the cluster. */
     readonly facts?: Snippet;
   }
   const {
@@ -34,7 +33,6 @@
     machines,
     seatActions,
     ownReplica,
-    check,
     facts,
     ...lies
   }: Props = $props();
@@ -58,7 +56,6 @@
 {:else if inspector.tab === 'Lies'}
   <LiesTab {moment} {...lies} />
 {:else}
-  {@render check?.()}
   <ClusterFacts picture={moment} children={facts} />
   {#if counts}<MessageCounts {counts} />{/if}
 {/if}

@@ -11,12 +11,14 @@
   import LookBackButton from '#ui/cluster/time/LookBackButton.svelte';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
+  import TimelineButton from '#ui/cluster/time/TimelineButton.svelte';
   import TimeRow from '#ui/cluster/time/TimeRow.svelte';
   import Inspector from '#ui/panels/inspector/Inspector.svelte';
   import type {
     InspectorState,
     InspectorTab,
   } from '#ui/panels/inspector/inspector-state.svelte.ts';
+  import TimelineLoader from '#ui/panels/timeline/TimelineLoader.svelte';
   import StageCard, { type StageParts } from './StageCard.svelte';
 
   /**
@@ -127,10 +129,11 @@
       <div class="dock"><ErrorBoundary>{@render dock()}</ErrorBoundary></div>
     {/if}
     {#if upright.current}
-      <div class="foot"><LookBackButton />{@render opener()}</div>
+      <div class="foot"><TimelineButton /><LookBackButton />{@render opener()}</div>
     {/if}
   </main>
 </div>
+{#if timeTravel().timeline}<TimelineLoader {picture} />{/if}
 
 <style>
   .room {
@@ -179,8 +182,11 @@
   }
 
   .foot > :global(button) {
-    flex: 1 1 0;
+    flex: 1 1 auto;
     min-height: 40px;
+    gap: var(--s1);
+    padding-inline: var(--s1);
+    font-size: var(--t-s);
     border-radius: 0;
   }
 

@@ -32,7 +32,7 @@
   const { isSubjective = false } = $derived(moment);
   const steps = $derived(isSubjective ? null : moment.steps);
 
-  type Kind = 'stage' | 'logs' | 'closeUp' | 'messages';
+  type Kind = 'stage' | 'logs' | 'closeUp' | 'messages' | 'timeline' | 'operation';
   /** The rows of the diagram: as many as one can read on a slide, and as many as a phone's canvas can hold. */
   const diagramRows = { usual: 16, min: 4, max: 120 };
 
@@ -50,11 +50,16 @@
     pictureCaptionOf(moment, { history: timeTravel().history, scenario, isSubjective }),
   );
 
+  const recorder = $derived(isSubjective ? undefined : timeTravel().run.timeline);
+  const hasOperations = $derived(recorder?.operations.clients().some(({ kept }) => kept > 0));
+
   const names: Readonly<Record<Kind, string | undefined>> = $derived({
     stage: 'Stage',
     logs: hasLog ? 'Logs' : terms.logs,
     closeUp: closeUpName,
     messages: steps?.chart.points.length ? 'Messages' : undefined,
+    timeline: hasOperations ? 'Timeline' : undefined,
+    operation: hasOperations ? 'Operation' : undefined,
   });
   const kinds = $derived((Object.keys(names) as Kind[]).filter((one) => names[one]));
   let wanted = $state(untrack(firstKind));
@@ -102,44 +107,52 @@
   />
   {@render children?.()}
 </div>
-<PicturePreview
-  {caption}
-  {width}
-  layoutKey="{kind} {isInRows}"
-  loading={Promise.all([closeUp?.(), copies?.()])}
-  fileName={pictureFileName(picture, scenario, names[kind] ?? '')}
->
-  {#if kind === 'stage'}
-    <StageDrawing {picture} />
-  {:else if kind === 'logs'}
-    <LogsDrawing seats={picture.seats} isInRows={isInRows && hasLog} />
-  {:else if kind === 'closeUp' && closeUp}
-    <ProtocolDetail load={closeUp} of={picture} isSaved />
-  {:else if excerpt && end > 0}
-    {const first = $derived(Math.max(0, end - rowCount))}
-    <DiagramDrawing {picture} steps={excerpt} {first} last={end - 1} {hasRoutine} />
-  {/if}
-  {#if kind === 'logs' || kind === 'closeUp'}<DisputeNote {moment} />{/if}
-  {#snippet options()}
-    {#if kind === 'logs' && hasLog}
-      <label class="checkable">
-        <input type="checkbox" bind:checked={isInRows} />A row for each replica
-      </label>
-    {:else if kind === 'messages' && excerpt}
-      <label class="checkable">
-        <input type="checkbox" bind:checked={hasRoutine} />Routine messages
-      </label>
-      <label class="slider">
-        <Text value="Rows: {rowCount}" />
-        <input type="range" min={diagramRows.min} max={diagramRows.max} bind:value={rowCount} />
-      </label>
-      <label class="slider">
-        <Text value="Last row: {end}" />
-        {#key excerpt}<input type="range" min="1" max={excerpt.end} bind:value={end} />{/key}
-      </label>
+{#if recorder && (kind === 'timeline' || kind === 'operation')}
+  {#await import('#ui/panels/timeline/TimelinePicture.svelte') then { default: TimelinePicture }}
+    {#key recorder}<TimelinePicture {kind} {recorder} />{/key}
+  {:catch}
+    <p role="alert">This did not load. Check your network, and reload.</p>
+  {/await}
+{:else}
+  <PicturePreview
+    {caption}
+    {width}
+    layoutKey="{kind} {isInRows}"
+    loading={Promise.all([closeUp?.(), copies?.()])}
+    fileName={pictureFileName(picture, scenario, names[kind] ?? '')}
+  >
+    {#if kind === 'stage'}
+      <StageDrawing {picture} />
+    {:else if kind === 'logs'}
+      <LogsDrawing seats={picture.seats} isInRows={isInRows && hasLog} />
+    {:else if kind === 'closeUp' && closeUp}
+      <ProtocolDetail load={closeUp} of={picture} isSaved />
+    {:else if excerpt && end > 0}
+      {const first = $derived(Math.max(0, end - rowCount))}
+      <DiagramDrawing {picture} steps={excerpt} {first} last={end - 1} {hasRoutine} />
     {/if}
-  {/snippet}
-</PicturePreview>
+    {#if kind === 'logs' || kind === 'closeUp'}<DisputeNote {moment} />{/if}
+    {#snippet options()}
+      {#if kind === 'logs' && hasLog}
+        <label class="checkable">
+          <input type="checkbox" bind:checked={isInRows} />A row for each replica
+        </label>
+      {:else if kind === 'messages' && excerpt}
+        <label class="checkable">
+          <input type="checkbox" bind:checked={hasRoutine} />Routine messages
+        </label>
+        <label class="slider">
+          <Text value="Rows: {rowCount}" />
+          <input type="range" min={diagramRows.min} max={diagramRows.max} bind:value={rowCount} />
+        </label>
+        <label class="slider">
+          <Text value="Last row: {end}" />
+          {#key excerpt}<input type="range" min="1" max={excerpt.end} bind:value={end} />{/key}
+        </label>
+      {/if}
+    {/snippet}
+  </PicturePreview>
+{/if}
 <div class="guide"><GuideLink to="pictures" title="Saving a picture" /></div>
 
 <style>

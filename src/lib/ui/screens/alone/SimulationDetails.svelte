@@ -4,15 +4,12 @@
   import Text from '#ui/base/translation/Text.svelte';
   import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
   import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
-  import LinearizabilityPanel from '#ui/cluster/measure/LinearizabilityPanel.svelte';
-  import type { LinearizabilityView } from '#ui/cluster/measure/room-measurements.ts';
   import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import Details from '#ui/panels/inspector/Details.svelte';
   import type { InspectorState } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import InspectorSection from '#ui/panels/inspector/InspectorSection.svelte';
   import LeaderSections from '#ui/panels/inspector/LeaderSections.svelte';
   import BranchTree from './branches/BranchTree.svelte';
-  import { checkTimelineLinearizability } from './measurements.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
 
   /** The chosen tab of a simulated cluster's inspector. */
@@ -26,19 +23,8 @@
     readonly onCompare: () => void;
   }
   const { inspector, cluster, moment, view, controls, seatActions, onCompare }: Props = $props();
-  const { timeline, machines, timeTravel } = $derived(cluster);
+  const { timeline, machines } = $derived(cluster);
   const { protocol } = $derived(timeline.harness);
-
-  /** The last linearizability result, with the timeline that was checked, so that other branches do not show it. */
-  let checked = $state.raw<{ readonly of: object; readonly view: LinearizabilityView } | null>(
-    null,
-  );
-
-  export function checkAnswers(local: boolean) {
-    const of = timeline;
-    timeTravel.show(timeTravel.position);
-    checkTimelineLinearizability(of, local, (view) => (checked = { of, view }));
-  }
 </script>
 
 {#if inspector.tab === 'Events' && cluster.branches.length > 1}
@@ -54,15 +40,6 @@
   onBehave={(behaviours) => controls.perform({ type: 'behave', behaviours })}
 >
   {#snippet ownReplica()}<LeaderSections {view} {controls} />{/snippet}
-  {#snippet check()}
-    {#if !protocol.instances}
-      <LinearizabilityPanel
-        linearizability={checked?.of === timeline ? checked.view : { state: 'idle' }}
-        hasLocalReads={view.header.readModes.includes('local')}
-        onCheck={checkAnswers}
-      />
-    {/if}
-  {/snippet}
   {#snippet facts()}
     <dt>Simulated</dt>
     <dd>

@@ -5,21 +5,18 @@
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import { withoutRuleIds } from '#ui/base/kit/text/rule-ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
   import { stopOnStage } from './scenario-caption.ts';
   import { scenarioTaskAt } from './scenarios.ts';
   import ScenarioStops from './ScenarioStops.svelte';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
-  import { machineViewsOf } from './simulated-picture.ts';
   import { markScenarioSolved } from './solved-scenarios.ts';
 
   /** The notices below a simulated cluster's headline: violations, a hint on what to do next, and a scenario's stops. */
   interface Props {
     readonly cluster: SimulatedCluster;
     readonly onWhy: () => void;
-    readonly onCheck: () => void;
   }
-  const { cluster, onWhy, onCheck }: Props = $props();
+  const { cluster, onWhy }: Props = $props();
   const { scenario, version, stops, timeTravel, timeline, frame } = $derived(cluster);
 
   const stop = $derived(stopOnStage(cluster));
@@ -93,9 +90,6 @@
     action={{ label: 'What decided it?', onPress: onWhy }}
   />
 {/if}
-{#key cluster.branch.epoch}
-  <LinearizabilityCheckOffer seats={machineViewsOf(frame, cluster.viewContext)} {onCheck} />
-{/key}
 {#if !stop && !task}
   <p
     class={['small', { aside: cluster.deskPlayback.opened }]}

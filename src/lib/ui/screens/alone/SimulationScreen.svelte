@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount } from 'svelte';
   import type { ReplicaControls } from '#runtime/controls/actions.ts';
   import type { ScriptView } from '#runtime/simulator/scripts/script-check.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
@@ -52,25 +52,22 @@
     if (matchMedia(media.wide).matches) timeTravel.openBar();
   });
 
-  let detailsPanel = $state<SimulationDetails>();
   let layout: RoomLayout;
   let replicaDock = $state<Dock>();
   let sheet = $state<SimulationSheet | null>(null);
 
-  const viewTabs: Readonly<Record<ScriptView, InspectorTab>> = {
+  const viewTabs: Readonly<Record<Exclude<ScriptView, 'answers'>, InspectorTab>> = {
     log: 'Log',
     events: 'Events',
     steps: 'Steps',
-    answers: 'Measured',
   };
   // A link that names a view is about what that view shows. So it opens also on a phone, but is not kept as a preference.
-  onMount(async () => {
+  onMount(() => {
     const { firstView } = cluster;
-    if (!firstView) return;
+    if (firstView === 'answers') timeTravel.openTimeline();
+    if (!firstView || firstView === 'answers') return;
     inspector.tab = viewTabs[firstView];
     inspector.isOpen = true;
-    await tick();
-    if (firstView === 'answers' && !protocol.instances) detailsPanel?.checkAnswers(false);
   });
 
   function onSheet(next: SimulationSheet) {
@@ -164,14 +161,7 @@
     />
   {/snippet}
   {#snippet notices()}
-    <SimulationNotices
-      {cluster}
-      onWhy={() => onSheet('decided')}
-      onCheck={() => {
-        layout.inspect('Measured');
-        detailsPanel?.checkAnswers(false);
-      }}
-    />
+    <SimulationNotices {cluster} onWhy={() => onSheet('decided')} />
   {/snippet}
   {#snippet ring()}
     <RingAndLogs seats={machines} {logs}>
@@ -187,7 +177,6 @@
   {/snippet}
   {#snippet details()}
     <SimulationDetails
-      bind:this={detailsPanel}
       {inspector}
       {cluster}
       {moment}

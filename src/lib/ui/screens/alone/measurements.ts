@@ -1,17 +1,10 @@
-/** Computes a room's measurements (message counts, linearizability) for a simulated cluster. */
-import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
+/** Counts the messages of a simulated cluster. */
 import { sumMessageTotals } from '#runtime/host/message-tally.ts';
-import type { LinearizabilityResult } from '#runtime/room/epoch/linearizability-check.ts';
-import { checkHistoryInWorker } from '#runtime/tab/client/history-worker-client.ts';
-import {
-  RoomMeasurements,
-  type LinearizabilityView,
-} from '#ui/cluster/measure/room-measurements.ts';
+import { RoomMeasurements } from '#ui/cluster/measure/room-measurements.ts';
 import type { MessageCountsView } from '#ui/cluster/measure/message-meter.ts';
 import type { TimelineFrame } from './timeline-frame.ts';
 import { trustedClaimSource } from '#runtime/room/corroboration.ts';
 import type { SimulationTimeline } from './simulation-timeline.ts';
-import { startWorker } from '#runtime/tab/browser-workers.ts';
 import { seatIn } from '#runtime/cluster/cluster-model.ts';
 
 /** Messages per decision from the start to `frame`. */
@@ -36,36 +29,4 @@ export function messageCountsAt(
   };
   sample(timeline.frameAt(0));
   return sample(frame);
-}
-
-/** Checks whether the branch's history is linearizable. `local`: whether to include local reads. */
-export function checkTimelineLinearizability(
-  timeline: SimulationTimeline,
-  local: boolean,
-  onUpdate: (view: LinearizabilityView) => void,
-): void {
-  const ask = async (judged: ReadonlySet<ServedReadMode>): Promise<LinearizabilityResult> => {
-    const operations = timeline.simulation.clients.history.filter(({ served }) =>
-      judged.has(served),
-    );
-    const why = 'a recording does not have the earlier answers of the room';
-    const found = timeline.script.world.past
-      ? ({ verdict: { verdict: 'unknown', key: '', why }, keys: 0 } as const)
-      : await checkHistoryInWorker(
-          { startWorker },
-          { operations, initial: new Map() },
-          () => undefined,
-        );
-    const clients = new Set(operations.map(({ client }) => client)).size;
-    const complete = { silent: [], uneven: [], lost: [], full: [], asked: [], errorMs: 0 };
-    return { ...found, ...complete, clients, operations: operations.length };
-  };
-  const measured = new RoomMeasurements();
-  const { name } = timeline.observer;
-  const notify = (): void => onUpdate(measured.linearizability);
-  // A simulated cluster has no guests, so no text needs to be tagged as untrusted.
-  void measured.startLinearizabilityCheck(
-    { ask },
-    { local, name, onProgress: notify, tagged: (verdict) => verdict },
-  );
 }

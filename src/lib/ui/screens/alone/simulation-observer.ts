@@ -24,6 +24,8 @@ import { endpointNameIn, protocolOfScript, describeScriptStep } from './script-t
 import { convictionIdOf } from '#protocols/shared/kit/evidence/evidence.ts';
 import { seatIn } from '#runtime/cluster/cluster-model.ts';
 import { ClusterPresenter } from '#ui/cluster/model/cluster-presenter.ts';
+import { TimelineRecorder } from '#ui/cluster/timeline/timeline-recorder.ts';
+import { SimulatedOperations } from './simulated-operations.ts';
 import { frameEventsOf, type ObservedFrame } from './frame-events.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 
@@ -40,6 +42,8 @@ type FrameReport = Pick<
 export class SimulationObserver {
   readonly eventLog: EventLog;
   readonly presenter: ClusterPresenter;
+  readonly timeline: TimelineRecorder;
+  readonly operations = new SimulatedOperations();
   /** The first violation that a checker found. */
   violation: { readonly at: Ticks; readonly id: string; readonly text: string } | null = null;
   readonly #playback: ScriptPlayback;
@@ -74,9 +78,18 @@ export class SimulationObserver {
       () => queue.now,
       () => simulatedWallClockZero,
     );
+    const { eventLog, name } = this;
+    this.timeline = new TimelineRecorder({ name, isContinued: Boolean(script.world.past) });
     this.presenter = new ClusterPresenter(
       { genesis, timing, self: null },
-      { eventLog: this.eventLog, commands: this.#commands, name: this.name, isOurs: () => true },
+      {
+        eventLog,
+        commands: this.#commands,
+        timeline: this.timeline,
+        name,
+        isOurs: () => true,
+        hasFrames: true,
+      },
     );
   }
 
@@ -131,6 +144,9 @@ export class SimulationObserver {
     this.#flush();
     this.#reportHolders();
     this.#reportCommands();
+    const { epoch } = this.presenter.state.genesis;
+    for (const report of this.operations.takeReports(this.eventLog.now(), epoch))
+      this.timeline.addOperations(report, report.now);
     this.#reportEvidence();
     this.#reportViolation();
     // A manual step may have many effects. Report the last election or commit as its result.
@@ -154,8 +170,9 @@ export class SimulationObserver {
     };
   }
 
-  /** Learns the proposals of a frame that another timeline has made. Later evidence may refer to them. */
-  recall({ replicas, cluster }: TimelineFrame): void {
+  /** Learns the faults and the proposals of a frame that another timeline has made. Later evidence may refer to them. */
+  recall({ at, replicas, cluster }: TimelineFrame): void {
+    this.presenter.observed.observe(cluster, at);
     this.#addProposals(replicas);
     this.presenter.proposals.about(cluster.convictions, cluster.fork);
   }
@@ -170,6 +187,7 @@ export class SimulationObserver {
     // The script's steps have their own sentences, so these events go past the list of events.
     for (const event of frameEventsOf(model.state, frame, changed))
       model.apply(event, this.eventLog.now());
+    this.presenter.observed.observe(model.state, this.eventLog.now());
     return { cluster: model.state, reports: this.presenter.reports };
   }
 

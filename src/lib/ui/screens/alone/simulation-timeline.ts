@@ -12,7 +12,6 @@ import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.
 import type { ProtocolName } from '#protocols/registry.ts';
 import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
 import { createEventLoopYielder, Stopwatch } from '#runtime/budget/time-budget.ts';
-import { sumMessageTotals } from '#runtime/host/message-tally.ts';
 import type { TraceEvent } from '#runtime/host/trace.ts';
 import {
   describeStepInput,
@@ -109,6 +108,8 @@ export class SimulationTimeline {
         // A prepared edit declares a lie, and a held message stops the clocks, without a step of the script.
         this.#change = 'a step';
       },
+      onClientCall: (call) => this.observer.operations.add(call),
+      onClientSend: (call, to) => this.observer.operations.add(call, to),
       spend: (now) => {
         if (this.#stall.read() <= this.stallMsMax) return;
         throw runTooBusyError(now, 'one moment takes too long to simulate');
@@ -163,6 +164,7 @@ export class SimulationTimeline {
     return {
       moments: this.#moments,
       events,
+      timeline: this.observer.timeline,
       isExact: true,
       zeroAt: simulatedWallClockZero,
       end: this.now,
@@ -386,13 +388,12 @@ export class SimulationTimeline {
     const isDue = at - (this.#moments.at(-1)?.at ?? -Infinity) >= 4 * timing.heartbeatTicks;
     if (isFlowing || (line === this.#lastLine && !isDue && !isFrozen)) return;
     this.#lastLine = line;
-    const counts = Object.values(sumMessageTotals(replicas.map(({ sent }) => sent)));
     const picture = simulatedPicture(frame, {
       genesis: this.genesis,
       name: this.observer.name,
       self: null,
     });
-    this.#moments.push({ at, picture, sent: counts.reduce((sum, count) => sum + count, 0) });
+    this.#moments.push({ at, picture });
   }
 }
 

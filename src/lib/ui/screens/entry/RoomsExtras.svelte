@@ -1,7 +1,8 @@
 <script lang="ts">
-  import { tick } from 'svelte';
+  import { onMount, tick } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import GuideLink from '#ui/base/site/GuideLink.svelte';
+  import { playedFile } from '#ui/base/work/played-file.ts';
   import RunFileLoader from '#ui/screens/saved-run/RunFileLoader.svelte';
   import type { SavedRoom } from '#ui/screens/saved-run/saved-room.svelte.ts';
   import ActionCard from './ActionCard.svelte';
@@ -17,7 +18,7 @@
     readonly rendezvous: RendezvousView | null;
     readonly busy: boolean;
     readonly onStartWorkshop: (name: string) => void;
-    readonly onShowRun: (room: SavedRoom) => void;
+    readonly onShowRun: (room: SavedRoom, file: File) => void;
   }
   const { anchor, rendezvous, busy, onStartWorkshop, onShowRun }: Props = $props();
 
@@ -40,6 +41,16 @@
    * beforehand.
    */
   const shown = $derived(chosen ?? (hasOwnServer === false ? 'rendezvous' : ''));
+
+  let loader: RunFileLoader;
+  onMount(async () => {
+    // Whoever comes anew to this address wants the rooms.
+    const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+    const file = arrival?.type === 'navigate' ? null : await playedFile();
+    if (!file) return;
+    chosen = 'saved-run';
+    await loader.watch(file);
+  });
 
   async function show(id: string) {
     chosen = id;
@@ -88,7 +99,7 @@
 <!-- This card stays mounted while hidden, because a file may be dropped anywhere on the page. -->
 <div hidden={shown !== 'saved-run'} onchangecapture={() => show('saved-run')}>
   <ActionCard id="saved-run" icon="record" title="Saved runs">
-    <RunFileLoader onShow={onShowRun} />
+    <RunFileLoader bind:this={loader} onShow={onShowRun} />
     <GuideLink to="leading-a-workshop#saving-a-run" title="Saving a run" />
   </ActionCard>
 </div>

@@ -1,10 +1,12 @@
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { SeatOfferView } from '#ui/base/kit/text/notices.ts';
   import type { SavedRoom } from '#ui/screens/saved-run/saved-room.svelte.ts';
   import LoadErrorPage from '#ui/base/site/LoadErrorPage.svelte';
   import Page from '#ui/base/site/Page.svelte';
   import Text from '#ui/base/translation/Text.svelte';
+  import { dropPlayedFile, keepPlayedFile } from '#ui/base/work/played-file.ts';
   import type { RendezvousView, RoomsScreenActions } from './entry-actions.ts';
   import ActionCard from './ActionCard.svelte';
   import DemoCards from './DemoCards.svelte';
@@ -66,11 +68,23 @@
 
   /** The saved run whose player replaces this page, or `null`. */
   let saved = $state.raw<SavedRoom | null>(null);
+
+  function showRun(room: SavedRoom, file: File) {
+    saved = room;
+    void keepPlayedFile(file);
+  }
+
+  function closeRun() {
+    void dropPlayedFile();
+    saved = null;
+  }
+  // This does not run at a reload.
+  onDestroy(() => void dropPlayedFile());
 </script>
 
 {#if saved}
   {#await import('#ui/screens/saved-run/SavedRunPlayer.svelte') then { default: SavedRunPlayer }}
-    <SavedRunPlayer {saved} onClose={() => (saved = null)} />
+    <SavedRunPlayer {saved} onClose={closeRun} />
   {:catch}
     <LoadErrorPage />
   {/await}
@@ -104,7 +118,7 @@
         {rendezvous}
         {busy}
         onStartWorkshop={actions.startWorkshop}
-        onShowRun={(room) => (saved = room)}
+        onShowRun={showRun}
       />
 
       {#if offers.length > 0 || seatVersionProblem !== ''}

@@ -133,6 +133,7 @@
       actions.actAtDesk({ type: 'stopAt', kinds });
     },
     openInvitation: () => (sheet = 'invite'),
+    openTimeline: () => timeTravel().openTimeline(),
   });
 
   function onkeydown(event: KeyboardEvent) {

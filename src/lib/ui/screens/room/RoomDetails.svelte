@@ -1,7 +1,5 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { protocolNamed } from '#protocols/registry.ts';
-  import LinearizabilityPanel from '#ui/cluster/measure/LinearizabilityPanel.svelte';
   import TabHealthReport from '#ui/cluster/measure/TabHealthReport.svelte';
   import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import Details from '#ui/panels/inspector/Details.svelte';
@@ -39,16 +37,6 @@
     {#if isLive}
       {@render files()}
       <LeaderSections {view} controls={actions} />
-    {/if}
-  {/snippet}
-  {#snippet check()}
-    <!-- The operations of a violation lead into the past, so the check stays in sight there. -->
-    {#if header.epoch === view.header.epoch && !protocolNamed(header.protocol).instances}
-      <LinearizabilityPanel
-        linearizability={view.linearizability}
-        hasLocalReads={header.readModes.includes('local')}
-        onCheck={actions.startLinearizabilityCheck}
-      />
     {/if}
   {/snippet}
 </Details>

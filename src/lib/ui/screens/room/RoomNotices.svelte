@@ -1,9 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { MediaQuery } from 'svelte/reactivity';
   import Note from '#ui/base/kit/Note.svelte';
-  import { media } from '#ui/base/kit/styles/media.ts';
-  import LinearizabilityCheckOffer from '#ui/cluster/measure/LinearizabilityCheckOffer.svelte';
   import RoomNotes from '#ui/cluster/status/RoomNotes.svelte';
   import type {
     InspectorState,
@@ -35,11 +32,6 @@
       view.guests.find(({ state }) => state !== 'seated'),
   );
 
-  const phone = new MediaQuery(media.phone);
-  const isSuggesting = $derived(view.suggestion?.isClosed === false);
-  /** A demo soon goes on to its next suggestion. */
-  const besideSuggestionMs = 10_000;
-
   function showFile() {
     inspector.seat = null;
     onInspect('Replica');
@@ -58,18 +50,5 @@
     tone="ok"
     action={{ label: 'See it', onPress: showFile }}
   />
-{/if}
-<!-- A phone has room for only one of the two lines. -->
-{#if !(isSuggesting && phone.current)}
-  {#key header.epoch}
-    <LinearizabilityCheckOffer
-      seats={view.seats}
-      offeredMs={isSuggesting ? besideSuggestionMs : undefined}
-      onCheck={() => {
-        onInspect('Measured');
-        actions.startLinearizabilityCheck(false);
-      }}
-    />
-  {/key}
 {/if}
 {@render children()}

@@ -16,6 +16,7 @@ import { describeOrders } from '#ui/cluster/model/events/order-texts.ts';
 import { storeViewOf } from '#ui/cluster/model/stage-picture.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
 import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
+import { TimelineRecorder } from '#ui/cluster/timeline/timeline-recorder.ts';
 import { PictureHistory } from './picture-history.ts';
 import { batchSummarySchema } from '#protocols/shared/contract/display/summary.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
@@ -31,6 +32,10 @@ export class LiveCluster {
   readonly commands = new CommandHistory();
   readonly history = new PictureHistory();
   readonly record: ClusterRecord;
+  readonly timeline = new TimelineRecorder({
+    name: memberNameTag,
+    complete: (onProgress) => this.#completeTimeline(onProgress),
+  });
   /** Both belong to the current epoch; `null` before the first. */
   presenter: ClusterPresenter | null = null;
   lies: RoomLies | null = null;
@@ -39,12 +44,17 @@ export class LiveCluster {
   readonly #viewer: Viewer;
   readonly #options: PresenterOptions;
   readonly #listener: LiveClusterListener;
+  /** When this screen began, in ms since 1970. The record has what was before. */
+  readonly #beganAt: number;
+  #readingEarlier: Promise<void> | null = null;
 
   constructor(handle: JoinedRoom, listener: LiveClusterListener) {
     const { session, bots } = handle;
     const { clock } = session;
     this.#session = session;
     this.#listener = listener;
+    this.#beganAt = clock.wallClock();
+    session.operations.forgetKnown();
     this.record = new ClusterRecord(handle);
     this.#feed = new ClusterFeed(session);
     this.#viewer = { self: session.id, name: memberNameTag };
@@ -55,6 +65,7 @@ export class LiveCluster {
     this.#options = {
       eventLog: this.eventLog,
       commands: this.commands,
+      timeline: this.timeline,
       name: memberNameTag,
       isOurs: (id) => [session, ...bots.sessions].some((member) => member.id === id),
       seesAcross: (id) => session.isFacilitator && session.links.isOnOtherSide(id),
@@ -62,7 +73,7 @@ export class LiveCluster {
     this.#add(this.#feed.begin());
   }
 
-  /** Takes a tagged event of the session. Returns `false` if it was an update of a seat that needs no redraw. */
+  /** Takes a tagged event of the session. Returns `false` if it was a report that needs no redraw. */
   onSessionEvent(event: SessionEvent): boolean {
     const events = this.#feed.translate(event);
     const isNews = this.#add(events);
@@ -70,7 +81,7 @@ export class LiveCluster {
       for (const text of describeOrders(event, memberNameTag)) this.notice(text, 'room');
     if (event.type === 'link') this.presenter?.logger.link(event.status);
     if (event.type === 'changed') this.lies?.update(() => this.seats());
-    if (!events.some(isSeatUpdate)) return true;
+    if (!events.some(isSeatUpdate)) return event.type !== 'operations';
     if (isNews) this.#advance();
     return isNews;
   }
@@ -100,6 +111,17 @@ export class LiveCluster {
     const store = storeViewOf(null, this.#viewer);
     const none = { flights: [], commands: [], convictions: [], lie: null, forensics: null };
     return { ...none, seats, store, isForked: false, steps: null };
+  }
+
+  async #completeTimeline(onProgress: (share: number) => void): Promise<void> {
+    const { clock, operations } = this.#session;
+    if (this.record.hasEarlierPieces) {
+      const { readEarlierTimeline } = await import('./earlier-timeline.ts');
+      const times = { until: this.#beganAt, zeroAt: clock.wallClock() - clock.now() };
+      this.#readingEarlier ??= readEarlierTimeline(this.record, this.timeline, times, onProgress);
+    }
+    await this.#readingEarlier;
+    await operations.catchUpWithAll();
   }
 
   #advance(): void {

@@ -1,6 +1,5 @@
 /** Keeps the pictures that a screen showed, in bounded memory: all of the newest, and ever fewer of the older ones. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { MessageTotals } from '#runtime/host/message-tally.ts';
 import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
 import type { UntrustedTextFilter } from '#ui/cluster/model/untrusted/text-filter.ts';
 import { pointsMax, type SpaceTimeChart } from '#ui/cluster/model/events/space-time-chart.ts';
@@ -40,16 +39,14 @@ export class PictureHistory {
   keep<Picture extends StagePicture>(
     drawn: Picture,
     at: number,
-    totals: MessageTotals,
     events: StageHistory['events'],
   ): Picture {
-    const sent = Object.values(totals).reduce((sum, count) => sum + count, 0);
     const picture = this.#sharing.share(drawn);
     const { seats } = picture;
     // A lobby has no cluster to look back at.
     if (seats.length === 0) return picture;
     const earlier = this.#run.moments.filter((moment) => moment.at !== at);
-    const moments = thinned([...earlier, { at, picture, sent }], at);
+    const moments = thinned([...earlier, { at, picture }], at);
     const most = Math.ceil(seatPicturesMax / Math.max(5, seats.length));
     this.#run = { moments: moments.slice(-most), events };
     return picture;

@@ -6,7 +6,6 @@ import type { DockedReplica } from '#ui/panels/controls/docked-replica.ts';
 import type { DeskPanelActions, DeskPanelView } from '#ui/panels/desk/desk-panel-view.ts';
 import type { FaultAction, ReplicaControls } from '#runtime/controls/actions.ts';
 import type { SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
-import type { LinearizabilityView } from '#ui/cluster/measure/room-measurements.ts';
 import type { DockedLies } from '#ui/cluster/lies/forensics.ts';
 import type { TabHealth } from '#ui/cluster/measure/tab-health.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
@@ -55,7 +54,6 @@ export interface RoomView extends RoomMoment, ControlsView, LobbyView, PeopleShe
   readonly desk: DeskPanelView | null;
   readonly split: RoomSplitView;
   readonly files: RoomFilesState;
-  readonly linearizability: LinearizabilityView;
   /** The possible transfers of a bot's seat to a member who joined late. Empty except for facilitators. */
   readonly seatTransfers: readonly SeatTransfer[];
   /** The guests of a demo who have a seat or wait for one. Empty before *Add your phone*. */
@@ -68,8 +66,6 @@ export interface RoomActions
   readonly giveDock: (seat: ReplicaId | null) => void;
   /** Performs `action` at a replica in reach, whichever has the dock. */
   readonly performAt: (seat: ReplicaId, action: FaultAction) => void;
-  /** Checks whether the clients' history is linearizable. `local`: whether to include local reads. */
-  startLinearizabilityCheck(local: boolean): void;
   /** Saves everything that was signed in this epoch as a file. If it cannot, the header's problem says why, and it returns `false`. */
   saveTranscript(): boolean;
   /** Looks up a step of the space–time diagram in its replica's recording, to show the replica's state at that step. */

@@ -9,12 +9,13 @@
   interface Props {
     /** The moment to show first, in ms since 1970. */
     readonly at?: number;
-    readonly onShow: (room: SavedRoom) => void;
+    readonly onShow: (room: SavedRoom, file: File) => void;
   }
   const { at = 0, onShow }: Props = $props();
 
   let section: HTMLElement | null;
-  let name = $state('');
+  let chosen = $state.raw<File | null>(null);
+  const name = $derived(chosen?.name ?? '');
   /** The current phase of processing the file. `share` is its progress, from 0 to 1. */
   let work = $state<'Playing' | 'Drawing' | null>(null);
   let share = $state(0);
@@ -33,7 +34,7 @@
   const tones = { equal: 'ok', different: 'fail', 'not replayed': 'unknown' } as const;
 
   async function open(file: File) {
-    name = file.name;
+    chosen = file;
     opened = null;
     report = null;
     hasCode = false;
@@ -59,7 +60,8 @@
 
   const show = () =>
     during('Drawing', async (progress) => {
-      if (opened) onShow(await opened.show(progress, at));
+      const file = chosen;
+      if (opened && file) onShow(await opened.show(progress, at), file);
     });
 
   /** Shows `file` without a press, unless only its untrusted code could tell what its replicas did. */

@@ -50,7 +50,9 @@
     // At the very start no replica has reported yet, so there is nothing to see.
     const heardAt = firstTimeMatching(run, ({ seats }) => !seats.some(isAwaitingFirstReport));
     timeTravel.show(at > 0 ? at - wallClockOf(run, 0) : (heardAt ?? 0));
-    if (at === 0) beginning = timeTravel.position;
+    if (at > 0) return;
+    beginning = timeTravel.position;
+    timeTravel.openTimeline();
   });
   $effect(() => timeTravel.publish());
   $effect(() => () => {

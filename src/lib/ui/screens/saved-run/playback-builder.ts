@@ -2,7 +2,6 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
 import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
-import { messagesSentIn } from '#runtime/cluster/cluster-model.ts';
 import type { RecordedEvent } from '#runtime/cluster/record-format.ts';
 import { seatViewsOf } from '#runtime/cluster/seat-views.ts';
 import { namedRosterOf } from '#runtime/room/epoch/genesis.ts';
@@ -17,7 +16,9 @@ import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { ObjectInterner } from '#ui/cluster/time/object-interner.ts';
 import type { HistoryMoment, ShownMoment, StageHistory } from '#ui/cluster/time/stage-history.ts';
+import { TimelineRecorder } from '#ui/cluster/timeline/timeline-recorder.ts';
 import { AnonymousEvidence } from './anonymous-evidence.ts';
+import { OwnCommands } from './own-commands.ts';
 import { PlaybackEvidence } from './playback-evidence.ts';
 
 /** The most pictures that are kept. At this limit, every second one is dropped. */
@@ -41,6 +42,8 @@ export class PlaybackBuilder {
   readonly #options: PresenterOptions;
   readonly #sharing = new ObjectInterner();
   readonly #measurements = new RoomMeasurements();
+  readonly #ownCommands = new OwnCommands();
+  readonly #hasPictures: boolean;
   #presenter: ClusterPresenter | null = null;
   #evidence: PlaybackEvidence | AnonymousEvidence | null = null;
   #moments: HistoryMoment[] = [];
@@ -48,19 +51,23 @@ export class PlaybackBuilder {
   #hasNews = false;
   #apartMs = 0;
 
-  constructor(header: SavedRunHeader) {
+  /** @param wanted with `timeline`, the run gets no pictures */
+  constructor(header: SavedRunHeader, wanted: 'pictures' | 'timeline' = 'pictures') {
+    this.#hasPictures = wanted === 'pictures';
     const { names, gaps, anonymous, omitted } = header;
     this.#isAnonymous = anonymous;
     this.#lacksProofs = omitted.includes('proofs') || (anonymous && !hasRecord(header));
     this.#names = new Map(names);
     this.#gaps = new Set(gaps.map(([, to]) => to));
+    const name = (id: MemberId): string => this.#names.get(id) ?? unknownName;
     this.#options = {
       eventLog: new EventLog(
         () => this.#now,
         () => this.#zeroAt ?? 0,
       ),
       commands: new CommandHistory(),
-      name: (id) => this.#names.get(id) ?? unknownName,
+      timeline: new TimelineRecorder({ name, isAnonymous: anonymous }),
+      name,
       isOurs: () => false,
       pointsMax,
     };
@@ -77,12 +84,14 @@ export class PlaybackBuilder {
       const Evidence = this.#isAnonymous ? AnonymousEvidence : PlaybackEvidence;
       this.#evidence = new Evidence(event.genesis, this.#options.name);
     }
+    for (const report of this.#ownCommands.reportsOf(event, this.#now)) this.#show(report);
     if (event.type !== 'convicted' && event.type !== 'forked') return this.#show(event);
     for (const proved of this.#evidence?.verify(event) ?? []) this.#show(proved);
   }
 
   end(): void {
     this.#presenter?.advance(Infinity);
+    this.#presenter?.observed.end(this.#now);
     this.#draw();
   }
 
@@ -92,6 +101,7 @@ export class PlaybackBuilder {
     return {
       moments: [...this.#moments],
       events: this.#options.eventLog.lines,
+      timeline: this.#options.timeline,
       isExact: true,
       zeroAt: this.#zeroAt ?? 0,
     };
@@ -128,6 +138,7 @@ export class PlaybackBuilder {
     const presenter = this.#presenter;
     if (!presenter) return;
     presenter.advance();
+    if (!this.#hasPictures) return;
     const { state, reports, steps } = presenter;
     const viewer = { self: null, name: this.#options.name };
     const counts = this.#measurements.countsIn(state, this.#now);
@@ -139,9 +150,8 @@ export class PlaybackBuilder {
       counts: counts && { ...counts, leaderChanges: null },
       steps,
     });
-    const sent = Object.values(messagesSentIn(state)).reduce((sum, count) => sum + count, 0);
     if (this.#moments.at(-1)?.at === this.#now) this.#moments.pop();
-    this.#moments.push({ at: this.#now, picture, sent });
+    this.#moments.push({ at: this.#now, picture });
     this.#hasNews = false;
     if (this.#moments.length < momentsMax) return;
     this.#moments = this.#moments.filter((_, i) => i % 2 === 1);

@@ -104,7 +104,9 @@ export class RecordExport implements ExportedRecord {
   /** Whether `event` belongs in the file. Nothing that a removed member has reported does (T4). */
   #counts(event: ClusterEvent): boolean {
     if (event.type === 'tab') this.members.add(event.from).add(event.tab.botHost ?? event.from);
-    const isReport = isSeatUpdate(event) || event.type === 'declared' || event.type === 'deed';
+    const { type } = event;
+    const isReport =
+      isSeatUpdate(event) || type === 'declared' || type === 'deed' || type === 'operations';
     return !isReport || !this.#moderation.rules.removed.has(event.from);
   }
 

@@ -168,7 +168,7 @@ function momentsOf(timeline: SimulationTimeline): HistoryMoment[] {
   return frames.map((frame) => {
     const picture = simulatedPicture(frame, cast, machineViewsOf(frame, cast).map(withActiveLiar));
     const flights = inFlightMessagesAt(timeline, frame.at, 1);
-    return { at: frame.at, picture: { ...picture, flights }, sent: 0 };
+    return { at: frame.at, picture: { ...picture, flights } };
   });
 }
 

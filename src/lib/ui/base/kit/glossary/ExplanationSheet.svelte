@@ -12,9 +12,11 @@
     readonly title: string;
     /** The sentence that is explained. */
     readonly about?: string;
+    /** A button that closes the sheet, and leads on. */
+    readonly action?: { readonly label: string; readonly onPress: () => void } | undefined;
     readonly onClose: () => void;
   }
-  const { title, about, text, lesson, onClose }: Props = $props();
+  const { title, about, text, lesson, action, onClose }: Props = $props();
 
   /** The title loads on demand, because a guest in the hall has not loaded the lessons. The link works without it. */
   let lessonTitle = $state('');
@@ -33,6 +35,18 @@
     <p class="soft"><Text value={/[.…!?]$/.test(about) ? about : `${about}.`} /></p>
   {/if}
   <p class="answer"><Text value={text} /></p>
+  {#if action}
+    <button
+      class="primary"
+      type="button"
+      onclick={() => {
+        onClose();
+        action.onPress();
+      }}
+    >
+      <Text value={action.label} />
+    </button>
+  {/if}
   {#if lesson}
     <!-- The lesson opens in a new tab, so that the user does not lose their seat or their simulated run. -->
     <a class="button" href="#/lessons/{lesson}" target="_blank" rel="noopener">

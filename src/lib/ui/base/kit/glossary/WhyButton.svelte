@@ -1,15 +1,23 @@
 <script lang="ts">
+  import type { ComponentProps } from 'svelte';
   import type { Rationale } from '#protocols/shared/contract/display/events.ts';
+  import type ExplanationSheet from './ExplanationSheet.svelte';
   import { createExplanationOpener } from './open-explanation.ts';
 
   /** The “Why?” button after the sentence `about`. It opens the explanation `why`. */
-  const { about, why }: { readonly about: string; readonly why: Rationale } = $props();
+  interface Props {
+    readonly about: string;
+    readonly why: Rationale;
+    /** Gives the button that leads on from the explanation, as things stand at the press. */
+    readonly actionNow?: () => ComponentProps<typeof ExplanationSheet>['action'];
+  }
+  const { about, why, actionNow }: Props = $props();
   const explain = createExplanationOpener();
 
   function onclick(event: Event) {
     // The button may be inside a link, which must not be followed.
     event.preventDefault();
-    explain({ title: 'Why?', about, ...why });
+    explain({ title: 'Why?', about, ...why, action: actionNow?.() });
   }
 </script>
 

@@ -2,6 +2,7 @@
 import type { Result, ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import {
+  type Command,
   commandSpecOf,
   isStoreError,
   storeErrors,
@@ -44,22 +45,28 @@ const costs: Readonly<Record<ServedReadMode, string>> = {
   quorum: 'by a quorum of equal answers: nothing ordered, nothing written',
 };
 
-function outcomeOf(command: ClientCommand, result: Result): string {
+/** The result in words; empty for a plain acknowledgement. */
+export function outcomeOf(command: Command | ClientCommand, result: Result): string {
   return result.ok
     ? commandSpecOf(command.op).successText(result.value)
     : describeCommandError(result);
 }
 
-function stateOf(result: Result): CommandHistoryEntry['state'] {
+export function stateOf(result: Result): 'done' | 'refused' | 'unknown' {
   if (result.ok) return 'done';
   const { error } = result;
   if (isStoreError(error) && storeErrors[error].isCondition) return 'done';
   return leavesOutcomeOpen(error) ? 'unknown' : 'refused';
 }
 
-/** How a read was served, and whether the answer came before the commit. */
-function servedText(command: ClientCommand, { served, tentative, index }: SettledAnswer): string {
-  const read = command.op === 'get' ? command.read : null;
+/**
+ * How a read was served, and whether the answer came before the commit.
+ * @param read the mode that was asked for; `null` for a write
+ */
+export function servedText(
+  read: ServedReadMode | null,
+  { served, tentative, index }: Pick<SettledAnswer, 'served' | 'tentative' | 'index'>,
+): string {
   if (read !== null && served === 'log' && index === 0) return 'without a log: may be out of date';
   const tooFew = read === 'quorum' && served === 'log';
   const words = tooFew ? ['too few equal answers, so it was ordered'] : [];
@@ -115,7 +122,7 @@ export class CommandHistory {
     this.#waiting.delete(id);
     const state = stateOf(result);
     const outcome = outcomeOf(sent.command, result);
-    const served = servedText(sent.command, answer);
+    const served = servedText(sent.command.op === 'get' ? sent.command.read : null, answer);
     this.#lines = this.#lines.map((line) =>
       line.id === sent.line
         ? { ...line, state, outcome, served, latencyMs, index: index || null }

@@ -137,9 +137,11 @@ export class SpaceTimeChart {
     const isDrawn =
       received?.point !== undefined ||
       sent.some(({ message }) => message.heavy) ||
-      (cause.type === 'receive' && cause.from !== seat && cause.message.heavy) ||
+      (cause.type === 'receive' &&
+        cause.message.heavy &&
+        (cause.from !== seat || sent.length > 0)) ||
       ['start', 'wake', 'operate'].includes(cause.type) ||
-      effects.some(({ type }) => type === 'apply') ||
+      effects.some(({ type }) => type === 'apply' || type === 'reply') ||
       this.#isNotable(event);
     const sentIn = [incarnation, event.number] as const;
     const sentMessages = this.#matcher.add(seat, sent, { sentIn, knows: column.knows });

@@ -6,10 +6,9 @@
  * Each message comes from the trace of its sender. A phase counts only if a receiver's trace confirms one of its
  * messages, so a false trace cannot make a phase of invented ones (T4).
  */
-import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
+import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { TracedStep } from '#runtime/cluster/causal-order.ts';
-import { messagesSentBy } from './message-matcher.ts';
+import { Causes, isProposal, kindOf, type PhaseMessage, type Sent } from './causes.ts';
 
 export interface TracedWrite {
   readonly writer: MemberId;
@@ -19,12 +18,6 @@ export interface TracedWrite {
   readonly term: number | undefined;
 }
 
-export interface PhaseMessage {
-  readonly from: ReplicaId;
-  readonly to: ReplicaId;
-  readonly message: MessageSummary;
-}
-
 /** Messages of one kind and one term or view, at most one on each link. */
 export interface WritePhase {
   readonly messages: readonly [PhaseMessage, ...PhaseMessage[]];
@@ -32,95 +25,8 @@ export interface WritePhase {
   readonly isCommitNotification: boolean;
 }
 
-interface Sent extends PhaseMessage {
-  readonly step: TracedStep;
-}
-
-/** The longest chain of causes that is followed. A false trace could close it into a circle. */
-const causesMax = 32;
-
-const kindOf = ({ name, term, shape, heavy }: MessageSummary): string =>
-  [name, term, shape, heavy].join();
-
 export const executesWrite = ({ event }: TracedStep, index: number): boolean =>
   event.effects.some((effect) => effect.type === 'apply' && effect.index === index);
-
-/** Links each step to the message that caused it. */
-class Causes {
-  readonly sent: readonly Sent[];
-  readonly #messages = new Map<TracedStep, Sent>();
-  readonly #parents = new Map<TracedStep, TracedStep>();
-  readonly #received: ReadonlySet<Sent>;
-  /** For each step, the names of its messages that another replica has received. */
-  readonly #confirmed = new Map<TracedStep, Set<string>>();
-
-  /** @param steps in the order in which each replica took them */
-  constructor(steps: readonly TracedStep[]) {
-    this.sent = steps.flatMap((step) =>
-      messagesSentBy(step.from, step.event).map((one) => ({ ...one, from: step.from, step })),
-    );
-    const byId = new Map(
-      this.sent.map((one) => {
-        const { from, to, step, message } = one;
-        return [[from, to, step.incarnation, step.event.number, kindOf(message)].join(), one];
-      }),
-    );
-    const toSelf = new Map<string, TracedStep>();
-    for (const step of steps) {
-      const { cause, effects } = step.event;
-      if (cause.type === 'receive') {
-        const kind = kindOf(cause.message);
-        const sent = byId.get([cause.from, step.from, cause.sentIn, kind].join());
-        const parent = cause.from === step.from ? toSelf.get(step.from + kind) : sent?.step;
-        if (parent) this.#parents.set(step, parent);
-        if (sent) this.#messages.set(step, sent);
-      }
-      for (const effect of effects) {
-        if (effect.type === 'send' && effect.to.includes(step.from))
-          toSelf.set(step.from + kindOf(effect.message), step);
-      }
-    }
-    this.#received = new Set(this.#messages.values());
-    for (const { step, message } of this.#received) {
-      this.#confirmed.set(step, (this.#confirmed.get(step) ?? new Set<string>()).add(message.name));
-    }
-  }
-
-  /** The message of another replica that `step` received. */
-  messageOf(step: TracedStep): Sent | undefined {
-    return this.#messages.get(step);
-  }
-
-  isReceived(sent: Sent): boolean {
-    return this.#received.has(sent);
-  }
-
-  /**
-   * A proposal needs a receiver that confirms it. Otherwise a false trace could pass for the leader's, by adding a
-   * proposal to the step that sent a real answer.
-   */
-  isCredible({ message, step }: Sent): boolean {
-    return message.shape !== 'request' || this.#confirmed.get(step)?.has(message.name) === true;
-  }
-
-  /** `step`, the step that caused it, and so on. */
-  chainOf(step: TracedStep): readonly TracedStep[] {
-    const chain = [step];
-    let parent = this.#parents.get(step);
-    while (parent && chain.length < causesMax) {
-      chain.push(parent);
-      parent = this.#parents.get(parent);
-    }
-    return chain;
-  }
-
-  /** The messages between replicas that led from one of `origins` to `step`, newest first; `null` if none led to it. */
-  pathTo(step: TracedStep, origins: ReadonlySet<TracedStep>): readonly Sent[] | null {
-    const chain = this.chainOf(step);
-    const end = chain.findIndex((one) => origins.has(one));
-    return end < 0 ? null : chain.slice(0, end).flatMap((one) => this.messageOf(one) ?? []);
-  }
-}
 
 interface Traces {
   readonly causes: Causes;
@@ -199,12 +105,7 @@ function proposalsOf(
   { term }: TracedWrite,
   { causes, executions }: Traces,
 ): ReadonlySet<TracedStep> {
-  const hasPayload = ({ message }: Sent): boolean =>
-    message.shape === 'request' &&
-    message.heavy &&
-    message.term !== null &&
-    (term === undefined || message.term === term);
-  const sent = causes.sent.filter((one) => hasPayload(one) && causes.isCredible(one));
+  const sent = causes.sent.filter((one) => isProposal(one.message, term) && causes.isCredible(one));
   const proposals = executions.flatMap((execution) => {
     const [, ...earlier] = causes.chainOf(execution);
     const payloads = earlier.flatMap((step) => sent.filter((one) => one.step === step));

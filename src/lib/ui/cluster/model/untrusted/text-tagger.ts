@@ -4,10 +4,6 @@
  */
 import type * as v from 'valibot';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import type {
-  HistoryOperation,
-  HistoryVerdict,
-} from '#protocols/shared/checking/linearizability/index.ts';
 import { commandSchema, resultSchema } from '#protocols/shared/contract/service/client.ts';
 import type { UntrustedTextKind } from '#protocols/shared/contract/display/untrusted-text.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
@@ -20,7 +16,7 @@ import type {
   ModeratedTextKind,
   WriterIndex,
 } from '#runtime/room/moderation/writer-index.ts';
-import type { SessionEvent } from '#runtime/room/session-events.ts';
+import type { OperationsEvent, SessionEvent } from '#runtime/room/session-events.ts';
 import { markVerbatim } from './mark-verbatim.ts';
 import { isProtocolWord } from './protocol-words.ts';
 import { mapUntrustedText } from './schema-walk.ts';
@@ -55,6 +51,7 @@ export class UntrustedTextTagger {
    */
   event(event: SessionEvent, { id, run }: EventSession): SessionEvent {
     if (event.type === 'store') return this.#store(event);
+    if (event.type === 'operations') return this.#operations(event);
     if (event.type === 'deed')
       return { ...event, deed: this.data(deedSchema, event.deed, event.from) };
     if (event.type === 'settled')
@@ -99,22 +96,17 @@ export class UntrustedTextTagger {
     );
   }
 
-  /** Tags the verdict of a linearizability check run by `reporter`, because it quotes others' keys and values. */
-  verdict(verdict: HistoryVerdict, reporter: MemberId): HistoryVerdict {
-    if (verdict.verdict === 'ok') return verdict;
-    const key = freeTextTag(verdict.key);
-    if (verdict.verdict === 'unknown') return { ...verdict, key };
-    const tagged = (operation: HistoryOperation): HistoryOperation => ({
-      ...operation,
-      command: this.data(commandSchema, operation.command, reporter),
-      result: operation.result && this.data(resultSchema, operation.result, reporter),
+  /** A client may claim any result, so the facilitator must find it among the texts that can be hidden. */
+  #operations(event: OperationsEvent): OperationsEvent {
+    const { from } = event;
+    const operations = event.operations.map((operation) => {
+      const { answer } = operation;
+      const command = this.data(commandSchema, operation.command, from, from);
+      if (!answer?.result.value) return { ...operation, command };
+      const value = this.#tag(answer.result.value, 'value', { writer: null, reporter: from });
+      return { ...operation, command, answer: { ...answer, result: { ...answer.result, value } } };
     });
-    // `unexplained` is compared by reference, so it must stay the same object as its entry in `witness`.
-    const unexplained = tagged(verdict.unexplained);
-    const operations = verdict.witness.map((operation) =>
-      operation === verdict.unexplained ? unexplained : tagged(operation),
-    );
-    return { ...verdict, key, witness: operations, unexplained };
+    return { ...event, operations };
   }
 
   #tagMarked(text: string, kind: UntrustedTextKind, claim: WriterClaim): string {

@@ -1,11 +1,9 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { protocolNamed } from '#protocols/registry.ts';
   import type { ClientCommand, ReplicaControls } from '#runtime/controls/actions.ts';
   import { putLunch } from '#runtime/controls/sample-commands.ts';
   import type { PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { explainPendingCommand } from '#ui/cluster/model/explanations.ts';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { LostWritesFinder } from '#ui/cluster/protocols/protocol-ui.ts';
@@ -16,7 +14,6 @@
   import { closedLine, type DockLine } from '../dock-line.ts';
   import DockPopover from '../DockPopover.svelte';
   import CommandFields from './CommandFields.svelte';
-  import CommandList from './CommandList.svelte';
   import {
     commandHelpFor,
     commandUsageOf,
@@ -26,7 +23,7 @@
   import WordButtons from './WordButtons.svelte';
   import { ownLostWrites, presentLunchOf, writeLineOf } from './write-line.ts';
 
-  /** The card *Write*: words to press, a field for a word or a command, and the status of the newest command. A popover has examples and the history. */
+  /** The card *Write*: words to press, a field for a word or a command, and the status of the newest command. A popover has examples. */
   interface Props {
     readonly view: ControlsView;
     readonly controls: ReplicaControls;
@@ -39,7 +36,7 @@
   const people = getPeopleDirectory();
   const { header } = $derived(view);
   const shown = $derived(past ?? view);
-  const quorum = $derived(protocolNamed(header.protocol).quorum(header.voters, header.switches));
+  const newest = $derived(view.commands.at(-1));
   const lunch = $derived(presentLunchOf(shown.seats));
 
   let field: HTMLElement;
@@ -126,7 +123,7 @@
   <div class={['words', { typing: typed !== '' }]}>
     <WordButtons present={lunch} disabled={past !== null} onPress={pressWord} />
   </div>
-  <form {onsubmit}>
+  <form {onsubmit} data-newest={newest ? `${newest.id} ${newest.state} ${newest.text}` : ''}>
     <input
       bind:this={field}
       bind:value={typed}
@@ -178,15 +175,6 @@
       <Text value={usesFields ? 'Show examples' : 'Use fields'} />
     </button>
   </fieldset>
-  <CommandList
-    whyWaiting={explainPendingCommand(
-      shown.seats,
-      past?.header.quorum ?? quorum,
-      shown.header.protocol,
-    )}
-    commands={shown.commands}
-    now={view.commands}
-  />
 </DockPopover>
 
 <style>

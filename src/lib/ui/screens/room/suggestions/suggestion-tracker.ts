@@ -5,6 +5,7 @@ import { demos } from '#ui/screens/entry/demos.ts';
 import {
   type DemoView,
   demoExperiments,
+  type Experiment,
   experimentsIn,
   liarsInReach,
   liarViewOf,
@@ -49,7 +50,10 @@ export class SuggestionTracker {
     if (!isDemo || !facilitator || phase !== 'running' || !isPlain || frozen) return null;
 
     const record = this.#load();
-    const fresh = experimentsIn(view).filter((one) => !record.tried.includes(one));
+    // The timeline is to show the crash, so an earlier look does not count.
+    const counts = (one: Experiment): boolean =>
+      one !== 'timeline' || record.tried.includes('crash');
+    const fresh = experimentsIn(view).filter((one) => !record.tried.includes(one) && counts(one));
     const tried = [...record.tried, ...fresh];
     if (fresh.length > 0) this.#save({ ...record, tried });
     const suggestion = suggestionOf(view, { tried, awaitsLie: this.#awaitsLie(view, now) });

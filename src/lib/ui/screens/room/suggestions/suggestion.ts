@@ -1,5 +1,5 @@
 /**
- * The next thing to try in a demo: write; crash the leader; partition; lie; the same lie under the other protocol; after
+ * The next thing to try in a demo: write; crash the leader; see what that did; partition; lie; the same lie under the other protocol; after
  * PBFT's conviction, a lie by hand; add a phone. It follows from what has happened, whichever button did that. Each fault
  * is repaired before the next one.
  */
@@ -21,6 +21,7 @@ import { harmIn } from '#runtime/cluster/verdicts.ts';
 export const demoExperiments = [
   'write',
   'crash',
+  'timeline',
   'partition',
   'fork',
   'conviction',
@@ -41,7 +42,7 @@ export type DemoView = Pick<
   | 'forensics'
   | 'docked'
   | 'desk'
->;
+> & { readonly isTimelineOpen?: boolean };
 
 /** What the button of a suggestion can do. */
 export interface SuggestionActions extends Pick<
@@ -59,6 +60,7 @@ export interface SuggestionActions extends Pick<
   /** Gives the dock to `seat`, opens its desk, and sets *Stop at*. */
   openDesk(seat: ReplicaId, stopAt: readonly DirectedKind[]): void;
   openInvitation(): void;
+  openTimeline(): void;
 }
 
 interface SuggestionButton {
@@ -90,6 +92,9 @@ export function experimentsIn(view: DemoView): readonly Experiment[] {
   const isShown: Record<Experiment, boolean> = {
     write: commands.some(({ state, served }) => state === 'done' && served === ''),
     crash: crashed.some(({ summary }) => summary?.role === 'leader' || !hasStableLeader),
+    // Whoever goes on to the next fault is not asked again.
+    timeline:
+      Boolean(view.isTimelineOpen) || header.partition !== null || liarsInReach(view).length > 0,
     partition: header.partition !== null,
     fork: lieResultIn(view) === 'fork',
     conviction: lieResultIn(view) === 'conviction',
@@ -112,6 +117,7 @@ export function suggestionOf(view: DemoView, progress: DemoProgress): Suggestion
     : [
         isUntried('write') && withShortcut(write(view), view),
         isUntried('crash') && withShortcut(crashLeader(view), view),
+        !isUntried('crash') && isUntried('timeline') && withShortcut(seeTimeline, view),
         isUntried('partition') && withShortcut(partition(view), view),
         isLieUntried && lie(view),
       ];
@@ -198,6 +204,11 @@ function crashLeader(view: DemoView): Suggestion | null {
     button: { label: 'Crash the leader', press: actOn(victim, { type: 'crash' }) },
   };
 }
+
+const seeTimeline: Suggestion = {
+  text: 'What did the crash do to the clients?',
+  button: { label: 'See the timeline', press: (on) => on.openTimeline() },
+};
 
 function partition({ seats, header }: DemoView): Suggestion {
   return {

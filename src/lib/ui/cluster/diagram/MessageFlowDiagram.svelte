@@ -1,78 +1,97 @@
+<script lang="ts" module>
+  export interface FlowDiagramLane {
+    readonly name: string;
+    /** A word below the name. */
+    readonly role: string;
+    readonly isClient: boolean;
+    readonly isDown: boolean;
+  }
+
+  export interface FlowDiagramStep {
+    /** The names of its messages, each with a few characters beside it, such as their count. */
+    readonly names: readonly { readonly name: string; readonly aside: string }[];
+    /** Stands above the names; may be empty. */
+    readonly remark: string;
+    /** For screen readers. */
+    readonly description: string;
+    /** Their ends, and the lanes with a check mark at the end of the step, are indexes into the lanes. */
+    readonly arrows: ComponentProps<typeof PhaseArrows>['arrows'];
+    readonly checked?: readonly number[];
+    readonly background?: string;
+  }
+</script>
+
 <script lang="ts">
-  import { seconds } from '#protocols/shared/contract/display/words.ts';
-  import type { MessageFlow, FlowParticipant, FlowStep } from './message-flow.ts';
-  import { messageCountsIn, describeFlowStep, type FlowLane } from './message-flow-text.ts';
+  import type { ComponentProps } from 'svelte';
   import { watchWidth } from '#ui/base/kit/layout/watch-width.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { messageNameParts } from '#ui/cluster/diagram/message-name.ts';
-  import PhaseArrows from '#ui/cluster/diagram/PhaseArrows.svelte';
+  import { messageNameParts } from './message-name.ts';
+  import PhaseArrows from './PhaseArrows.svelte';
 
   /** A sequence diagram with a lane for each participant. Time runs to the right if all steps fit, else downwards. */
-  const { flow, lanes }: { flow: MessageFlow; lanes: readonly FlowLane[] } = $props();
+  interface Props {
+    readonly lanes: readonly FlowDiagramLane[];
+    readonly steps: readonly FlowDiagramStep[];
+    /** The distance of the lanes while time runs to the right, in px. */
+    readonly lanePx?: number;
+  }
+  const { lanes, steps, lanePx = 44 }: Props = $props();
 
   /** Widths in px: of the column with the lanes' names, and of one letter in a message's name. */
   const namesPx = 96;
   const letterPx = 7.5;
-  const stepPx = (step: FlowStep): number =>
-    Math.max(72, 16 + letterPx * Math.max(...messageCountsIn(step).map(({ name }) => name.length)));
+  const stepPx = ({ names }: FlowDiagramStep): number => {
+    const parts = names.flatMap(({ name }) => messageNameParts(name));
+    return Math.max(72, 16 + letterPx * Math.max(...parts.map(({ length }) => length)));
+  };
 
   let width = $state(0);
-  const isAcross = $derived(flow.steps.reduce((sum, step) => sum + stepPx(step), namesPx) <= width);
+  const isAcross = $derived(steps.reduce((sum, step) => sum + stepPx(step), namesPx) <= width);
+  const drawnLanes = $derived(lanes.map((lane) => ({ isDotted: lane.isClient || lane.isDown })));
 
-  const laneOf = (party: FlowParticipant) => lanes.findIndex((lane) => lane.party === party);
-  const drawnLanes = $derived(
-    lanes.map(({ party }) => ({ isDotted: party === 'client' || party === flow.crashed })),
-  );
-  const arrowsOf = ({ messages }: FlowStep) =>
-    messages.map(({ from, to }) => ({
-      from: laneOf(from),
-      to: laneOf(to),
-      isLost: to === flow.crashed,
-    }));
-
-  /** The point on the lane of `party` at the end of a step. */
-  function endOf(party: FlowParticipant) {
-    const lane = `${(100 * (laneOf(party) + 0.5)) / lanes.length}%`;
+  /** The point on a lane at the end of a step. */
+  function endOf(index: number) {
+    const lane = `${(100 * (index + 0.5)) / lanes.length}%`;
     return isAcross ? { x: '100%', y: lane } : { x: lane, y: '100%' };
   }
 </script>
 
 <div
   class={isAcross ? 'across' : 'down'}
-  style:--lanes={lanes.length}
+  style:--height="{lanes.length * lanePx}px"
   {@attach watchWidth((px) => (width = px))}
 >
   <ul aria-label="Who takes part">
-    {#each lanes as { party, name, role } (party)}
+    {#each lanes as { name, role, isClient, isDown }, i (i)}
       <li>
-        <strong translate={party === 'client' ? undefined : 'no'}><Text value={name} /></strong>
-        <span class={party === flow.crashed ? 'tone-fail' : 'soft'}><Text value={role} /></span>
+        <strong translate={isClient ? undefined : 'no'}><Text value={name} /></strong>
+        <span class={isDown ? 'tone-fail' : 'soft'}><Text value={role} /></span>
       </li>
     {/each}
   </ul>
   <ol aria-label="Steps">
-    {#each flow.steps as step, i (i)}
-      <li style:flex-basis="{stepPx(step)}px">
+    {#each steps as step, i (i)}
+      <li style:flex-basis="{stepPx(step)}px" style:background={step.background}>
         <p>
-          {#if step.waitedTicks > 0}
-            <span class="tone-unknown"><Text value="{seconds(step.waitedTicks)} later" /></span>
+          {#if step.remark !== ''}
+            <span class="tone-unknown"><Text value={step.remark} /></span>
           {/if}
-          {#each messageCountsIn(step) as { name, count } (name)}
+          {#each step.names as { name, aside } (name)}
             <span translate="no">
               <strong>
                 {#each messageNameParts(name) as word, k (k)}<wbr />{word}{/each}
               </strong>
-              <span class="soft">×{count}</span>
+              <span class="soft">{aside}</span>
             </span>
           {/each}
-          <span class="unseen"><Text value={describeFlowStep(step, flow)} /></span>
+          <span class="unseen"><Text value={step.description} /></span>
         </p>
         <div class="arrows">
-          <PhaseArrows lanes={drawnLanes} arrows={arrowsOf(step)} {isAcross} />
+          <PhaseArrows lanes={drawnLanes} arrows={step.arrows} {isAcross} />
         </div>
         <svg class="marks" aria-hidden="true">
-          {#each step.deciders as party (party)}
-            <svg {...endOf(party)}>
+          {#each step.checked ?? [] as lane (lane)}
+            <svg {...endOf(lane)}>
               <circle r="8" />
               <path d="M-3.5 0-1 2.5 3.5-2.5" />
             </svg>
@@ -144,7 +163,6 @@
   }
 
   .across {
-    --height: calc(var(--lanes) * 44px);
     grid-template-columns: auto minmax(0, 1fr);
     padding-inline: var(--s4);
   }

@@ -3,7 +3,7 @@ import { neverExecutes } from '#protocols/shared/checking/linearizability/model.
 import type { HistoryOperation } from '#protocols/shared/checking/linearizability/index.ts';
 import { wasExecuted, type Result } from '#protocols/shared/contract/service/client.ts';
 import type { StoreCommand } from '#protocols/shared/contract/service/commands.ts';
-import { escapeUnprintable } from '../command-support.ts';
+import { escapeUnprintable } from '#protocols/shared/contract/display/words.ts';
 
 export type StoreCall = HistoryOperation & { readonly command: StoreCommand };
 type OperationType = 'invoke' | 'ok' | 'fail' | 'info';

@@ -92,7 +92,7 @@ const benchmarks = () => [
 
   benchmark('room-waits', 'The waiting times in a room, and for its saved run', {
     details:
-      'One person and bots start a cluster, and write. Then it times the desk, a picture, a guest who joins, saving, and a change of protocol; and for the saved files “Watch this room”, replay and verify.',
+      'One person and bots start a cluster, and write. Then it times the timeline, the desk, a picture, a guest who joins, saving, and a change of protocol; and for the saved files “Watch this room”, replay and verify.',
     example: 'npm run lab -- bench-browser room-waits --protocol pbft --writes 100',
   })
     .addOption(protocol())

@@ -27,6 +27,7 @@ import {
   startRoom,
 } from '../../e2e/helpers/room.ts';
 import { saveRun } from '../../e2e/helpers/saved-run.ts';
+import { chaptersOn, closeTimeline, openTimeline } from '../../e2e/helpers/timeline.ts';
 import { correctRaftFiles } from '../../features/own-code/judge/files/index.ts';
 import { launchChromium } from './bench-tabs.ts';
 import { secondsOf, type ResultRow } from './rounds.ts';
@@ -105,9 +106,9 @@ async function timeSavedRun(page: Page, url: string, file: string): Promise<Resu
   const watch = await secondsOf(async () => {
     await open();
     await press(buttonNamed(page, 'Watch this room'));
-    await page.getByRole('list', { name: 'Chapters' }).waitFor();
+    await chaptersOn(page).waitFor();
   });
-  const reading = page.getByRole('progressbar', { name: 'Reading the run' });
+  const reading = page.getByLabel('Reading the run');
   const rest = await secondsOf(() => reading.waitFor({ state: 'hidden' }));
   return { watch, watchWhole: watch + rest, checkInPage };
 }
@@ -127,6 +128,8 @@ export const timeRoom = (url: string, { protocol, seats, writes }: WaitingRoom) 
     await page.evaluate((count) => synod.screen.facilitatorActions.chooseSeats(count), seats);
     await time('start', () => startCluster(page, 1));
     await page.evaluate(writeInTurn, writes);
+    await time('timeline', () => openTimeline(page));
+    await closeTimeline(page);
     await time('picture', async () => {
       await openPictureSheet(page);
       await choosePicture(page, 'Messages');

@@ -19,10 +19,10 @@ const laptop = { width: 1366, height: 768 };
 const phone = { width: 360, height: 640 };
 const windows = [
   { ...laptop, controlsMax: 20 },
-  { ...phone, controlsMax: 13 },
-  { width: 683, height: 384, controlsMax: 13 },
-  { width: 683, height: 300, controlsMax: 13 },
-  { width: 340, height: 700, controlsMax: 13 },
+  { ...phone, controlsMax: 14 },
+  { width: 683, height: 384, controlsMax: 14 },
+  { width: 683, height: 300, controlsMax: 14 },
+  { width: 340, height: 700, controlsMax: 14 },
 ];
 
 /** Runs in the page. Replicas, dotted words and the words for lunch do not count. */

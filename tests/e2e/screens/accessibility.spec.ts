@@ -25,13 +25,13 @@ import {
   type NamedTab,
 } from '../helpers/room.ts';
 import { eventList, readRoomView } from '../helpers/screen.ts';
-import { closeTimeline, openTimeline, verdictsOn } from '../helpers/timeline.ts';
+import { closeTimeline, openTimeline, operationOn, verdictsOn } from '../helpers/timeline.ts';
 
 /** Opens a sheet by the keyboard, checks it, and closes it. */
 async function checkSheet(opener: Locator, text = /./): Promise<void> {
   const page = opener.page();
   await opener.press('Enter');
-  await expect(page.getByRole('dialog')).toContainText(text);
+  await expect(page.getByRole('dialog').last()).toContainText(text);
   await expectAccessible(page);
   await page.keyboard.press('Escape');
 }
@@ -108,14 +108,17 @@ test(
     const line = commandOutcomeLine(page, 'put colour');
     await expect(line).toBeInViewport({ ratio: 1 });
     await expectAccessible(page);
-    const why = line.getByRole('button', { name: 'Why?' });
+    await page.keyboard.press('Escape');
+    await openTimeline(page);
+    await press(page.getByRole('button', { name: /put colour.*has waited/ }));
+    const why = operationOn(page).getByRole('button', { name: 'Why?' });
     await checkSheet(why, /A decision needs 2 replicas|reaches no leader/);
     await expect(why).toBeFocused();
+    await closeTimeline(page);
     await expect(eventList(ana.page)).toContainText('no longer leads');
     await expectAccessible(ana.page);
     await press(controlButton(ana.page, 'Reconnect'));
     await expectCommandDone(page, 'put colour');
-    await page.keyboard.press('Escape');
     await openTimeline(page);
     await expect(verdictsOn(page)).toContainText('One order explains');
     await expectAccessible(page);

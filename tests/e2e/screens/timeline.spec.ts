@@ -37,7 +37,10 @@ test('*Why?* leads to the waiting write, the keyboard to the others, and both go
   await writeKey(page, 'lunch', '<b>TYPED');
   await press(controlButton(page, 'Cut off'));
   await sendCommand(page, 'put tea = green');
-  await press(commandOutcomeLine(page, 'put tea').getByRole('button', { name: 'Why?' }));
+  await expect(commandOutcomeLine(page, 'put tea')).toContainText('you are cut off');
+  // A client reports its call a moment later.
+  await page.waitForFunction(() => synod.screen.cluster.timeline.isAnybodyWaitingAt(Infinity));
+  await press(page.locator('.headline .why'));
   await press(buttonNamed(page, 'See the waiting write'));
   await expect(operationOn(page)).toContainText(/put tea = green.*has waited/);
   await expectAccessible(page);

@@ -360,9 +360,9 @@ export class RoomScreen {
     this.filterText = this.#filter();
     const picture = this.#picture();
     // Only what a visible screen shows counts as tried. A bot's hidden screen learns of its crash earlier.
-    const isTimelineOpen = this.timeTravel.timeline !== null;
+    const { timelineOpenings } = this.timeTravel;
     const now = this.#platform.clock.now();
-    const suggestion = this.#suggestions.update({ ...picture, isTimelineOpen }, now);
+    const suggestion = this.#suggestions.update({ ...picture, timelineOpenings }, now);
     this.view = this.filterText({ ...picture, suggestion });
     this.seatChoice.refresh();
     // The remote's screen needs the lessons, also while this device does not lead.

@@ -72,6 +72,8 @@ export class TimeTravel {
   isFollowing = $state(false);
   /** Set while *What happened* is open, with the operation that it shows first. */
   timeline = $state.raw<{ readonly first: 'waiting' | null } | null>(null);
+  /** How often it was opened. */
+  timelineOpenings = 0;
   /** Whether the user has opened the time bar. Only a simulated cluster needs this, because it has no live mode. */
   #isBarWanted = $state(false);
   readonly #options: TimeTravelOptions;
@@ -123,6 +125,7 @@ export class TimeTravel {
     if (!this.isOpen && this.isPlaying) this.toggle();
     this.publish();
     this.timeline = { first };
+    this.timelineOpenings++;
   }
 
   /** Updates {@link run}. Called whenever the room is drawn. */

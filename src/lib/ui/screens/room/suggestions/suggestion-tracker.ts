@@ -5,7 +5,6 @@ import { demos } from '#ui/screens/entry/demos.ts';
 import {
   type DemoView,
   demoExperiments,
-  type Experiment,
   experimentsIn,
   liarsInReach,
   liarViewOf,
@@ -34,6 +33,7 @@ export interface SuggestionView extends Suggestion {
 }
 
 export class SuggestionTracker {
+  #openingsBeforeCrash = 0;
   readonly #session: ScreenSession;
   /** The epoch with the state of its liars in reach, and since when this screen has shown that, in ms. */
   #liars = { key: '', since: 0 };
@@ -51,9 +51,10 @@ export class SuggestionTracker {
 
     const record = this.#load();
     // The timeline is to show the crash, so an earlier look does not count.
-    const counts = (one: Experiment): boolean =>
-      one !== 'timeline' || record.tried.includes('crash');
-    const fresh = experimentsIn(view).filter((one) => !record.tried.includes(one) && counts(one));
+    const { timelineOpenings: all = 0 } = view;
+    if (!record.tried.includes('crash')) this.#openingsBeforeCrash = all;
+    const shown = experimentsIn({ ...view, timelineOpenings: all - this.#openingsBeforeCrash });
+    const fresh = shown.filter((one) => !record.tried.includes(one));
     const tried = [...record.tried, ...fresh];
     if (fresh.length > 0) this.#save({ ...record, tried });
     const suggestion = suggestionOf(view, { tried, awaitsLie: this.#awaitsLie(view, now) });

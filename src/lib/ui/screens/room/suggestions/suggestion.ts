@@ -42,7 +42,7 @@ export type DemoView = Pick<
   | 'forensics'
   | 'docked'
   | 'desk'
-> & { readonly isTimelineOpen?: boolean };
+> & { readonly timelineOpenings?: number };
 
 /** What the button of a suggestion can do. */
 export interface SuggestionActions extends Pick<
@@ -94,7 +94,7 @@ export function experimentsIn(view: DemoView): readonly Experiment[] {
     crash: crashed.some(({ summary }) => summary?.role === 'leader' || !hasStableLeader),
     // Whoever goes on to the next fault is not asked again.
     timeline:
-      Boolean(view.isTimelineOpen) || header.partition !== null || liarsInReach(view).length > 0,
+      Boolean(view.timelineOpenings) || header.partition !== null || liarsInReach(view).length > 0,
     partition: header.partition !== null,
     fork: lieResultIn(view) === 'fork',
     conviction: lieResultIn(view) === 'conviction',

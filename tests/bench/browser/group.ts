@@ -46,9 +46,31 @@ async function openCountingProxy(serverPort: number) {
   return { port: (proxy.address() as AddressInfo).port, kB: () => bytes / 1_000 };
 }
 
+/** Runs in a page, before its own code. */
+function countSentBytes(): void {
+  const { send } = RTCDataChannel.prototype;
+  globalThis.sentBytes = 0;
+  RTCDataChannel.prototype.send = function (data) {
+    globalThis.sentBytes += data.byteLength ?? data.length;
+    send.call(this, data);
+  };
+}
+
+/** The processor time of a phone, and what it sends to the others meanwhile. */
+async function measureLoad(pages: readonly Page[]) {
+  const sent = async () => {
+    const each = await Promise.all(pages.map((page) => page.evaluate(() => globalThis.sentBytes)));
+    return each.reduce((sum, bytes) => sum + bytes) / pages.length;
+  };
+  const [before, startedAt] = [await sent(), performance.now()];
+  const percent = await cpuPercentPerPage(pages);
+  return { percent, kBPerSecond: ((await sent()) - before) / (performance.now() - startedAt) };
+}
+
 async function openPhone(browser: Browser, invitation: URL, name: string): Promise<Phone> {
   const { port, kB } = await openCountingProxy(Number(invitation.port));
   const page = await browser.newPage({ viewport: { width: 360, height: 640 }, isMobile: true });
+  await page.addInitScript(countSentBytes);
   await enterHall(page, `http://synod.test:${port}/${invitation.hash}`, name);
   return { page, kB, kBUntilHall: kB() };
 }
@@ -89,17 +111,20 @@ async function measurePhones(phones: readonly Phone[]): Promise<ResultRow> {
   const kBUntilHall = median(phones.map((phone) => phone.kBUntilHall));
   const percentOfACoreAtFirst = await cpuPercentPerPage(pages);
   await present(pages[0]).waitForTimeout(settleMs);
-  const percentOfACoreByItself = await cpuPercentPerPage(pages);
+  const byItself = await measureLoad(pages);
   for (const [i, page] of pages.entries()) {
     const firstMs = (i * writeEveryMs) / pages.length;
     await page.evaluate(keepTyping, { firstMs, everyMs: writeEveryMs });
   }
+  const withPeople = await measureLoad(pages);
   return {
     kBUntilCommit: median(kBs),
     kBOfThemAfterHall: median(kBs) - kBUntilHall,
     percentOfACoreAtFirst,
-    percentOfACoreByItself,
-    percentOfACoreWithPeople: await cpuPercentPerPage(pages),
+    percentOfACoreByItself: byItself.percent,
+    percentOfACoreWithPeople: withPeople.percent,
+    kBPerSecondByItself: byItself.kBPerSecond,
+    kBPerSecondWithPeople: withPeople.kBPerSecond,
   };
 }
 

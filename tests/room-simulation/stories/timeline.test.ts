@@ -78,6 +78,47 @@ test.each(['raft', 'pbft'] as const)(
     }),
 );
 
+test('a leader that is cut off sees the short outage of the others, and its own write waits for a quorum', () =>
+  inOrderedRoom({ protocol: 'raft' }, async (room) => {
+    const leader = await waitForLeader(room, room.people);
+    const other = present(peopleExcept(room.people, leader)[0]);
+    await press(room, leader, 'Cut off');
+    await room.pass(100);
+    sendCommand(leader, 'put drink = water');
+    const { latencyMs } = await storeValue(room, other, 'drink', 'cocoa');
+    await room.pass(8_000);
+    await storeValue(room, other, 'drink', 'tea');
+    for (const isHealed of [false, true]) {
+      if (isHealed) await press(room, leader, 'Reconnect');
+      await room.pass(5_000);
+      const { chapters, operations } = await openTimeline(room, leader);
+      const outages = chapters.filter(({ kind }) => kind === 'outage');
+      expect(outages).toHaveLength(1);
+      expect(Math.abs(outages[0].to - outages[0].from - latencyMs)).toBeLessThan(400);
+      expect(operations.find(({ title }) => title.includes('water')).parts[0].cause).toBe(
+        'noQuorum',
+      );
+    }
+  }));
+
+test('after a reload, a screen explains an earlier outage as before', () =>
+  inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, , cleo]) => {
+    await press(room, ana, 'Crash');
+    await storeValue(room, cleo, 'lunch', 'soup');
+    await room.pass(2_000);
+    const explained = async () => {
+      const { chapters, operations } = await openTimeline(room, cleo);
+      const [{ parts, phases }] = operations;
+      return [chapters.map(({ kind }) => kind), parts.map(({ cause }) => cause), phases.length];
+    };
+    const before = await explained();
+    expect(before[1]).toEqual(['timeout', 'change', 'commit']);
+    cleo.tab.reload();
+    await waitFor(room, screenWaitMsMax, () => cleo.view?.seats.length);
+    await room.pass(3_000);
+    expect(await explained()).toEqual(before);
+  }));
+
 test('what a tab has sent without a network reaches the others later, and it gets theirs', () =>
   inRoom(async (room) => {
     const leader = await waitForLeader(room, room.people);

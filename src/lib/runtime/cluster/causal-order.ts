@@ -79,7 +79,7 @@ export class CausalOrderBuffer {
   readonly #hearsDespiteCut: (id: ReplicaId) => boolean;
   readonly #seats = new Map<ReplicaId, Seat>();
   /** The time of the last step that was shown. */
-  #lastAt = 0;
+  #lastAt = -Infinity;
 
   /**
    * @param self the member whose screen it is, if any.

@@ -51,6 +51,9 @@ export interface Operation {
   readonly answeredAt: number | null;
 }
 
+export const isAnsweredByLog = ({ reported: { served, answer } }: Operation): boolean =>
+  served === 'log' && Boolean(answer?.index);
+
 interface Member {
   readonly clients: BoundedMap<ClientId, { known: KnownClient; clock: RemoteClock }>;
   readonly operations: Map<string, { operation: Operation; characters: number }>;

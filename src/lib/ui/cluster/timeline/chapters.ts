@@ -1,4 +1,5 @@
 /** The chapters of a run: each cluster, outage, change of leader, partition, fork and conviction, with its length. */
+import { isAnsweredByLog } from '#runtime/cluster/operation-store.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatLatency } from '#ui/base/kit/text/durations.ts';
 import { capitalized } from '#ui/base/kit/text/names.ts';
@@ -6,13 +7,7 @@ import { overlaps, type LeaderChange } from './leader-changes.ts';
 import { changeNameOf, strands } from './operation-parts.ts';
 import { describeFaults, describeSpan, faultsIn, lastingMsMin } from './span-text.ts';
 import type { Span } from './spans.ts';
-import {
-  durationOf,
-  isAnsweredByLog,
-  type TimedOperation,
-  type Timeline,
-  type TimelineEpoch,
-} from './timeline.ts';
+import { durationOf, type TimedOperation, type Timeline, type TimelineEpoch } from './timeline.ts';
 import type { Wording } from './wording.ts';
 
 export interface Chapter {
@@ -76,15 +71,21 @@ function chapterOfSpan(span: Span, wording: Names): Draft | null {
 
 function chapterOfChange(
   { waitFrom: from, timeoutAt, at: to, before, leader }: LeaderChange,
-  { protocol: { terms } }: TimelineEpoch,
+  { protocol: { terms }, spans }: TimelineEpoch,
   wording: Names,
 ): Draft | null {
   if (!before || !leader) return null;
   const name = describeSpan(leader, wording);
-  const how =
-    timeoutAt === null
-      ? ''
-      : `: ${formatLatency(timeoutAt - from)} until a timeout, ${formatLatency(to - timeoutAt)} ${changeNameOf(terms)}`;
+  const loss = spans.findLast(
+    (span) => span.kind === 'noQuorum' && span.detail && overlaps(span, from, timeoutAt ?? to),
+  );
+  const quorumAt = Math.min(loss?.to ?? from, timeoutAt ?? to);
+  const stages = [
+    loss && `${formatLatency(quorumAt - from)} until a quorum was back`,
+    timeoutAt !== null && `${formatLatency(timeoutAt - quorumAt)} until a timeout`,
+    timeoutAt !== null && `${formatLatency(to - timeoutAt)} ${changeNameOf(terms)}`,
+  ].filter(Boolean);
+  const how = stages.length > 0 ? `: ${stages.join(', ')}` : '';
   const isSame = leader.seats[0] === before.seats[0];
   const title = isSame ? `${name} leads again` : `${name} takes over`;
   return {
@@ -109,9 +110,7 @@ interface Outage {
 /** From the loss of the leader or the quorum, until the first write that has waited gets its answer. */
 function outagesOf(epoch: TimelineEpoch): Outage[] {
   const { spans, changes, operations, answers, slowMs } = epoch;
-  const quorumLosses = spans.filter(
-    ({ kind, from, to }) => kind === 'noQuorum' && Math.min(to, epoch.to) - from >= lastingMsMin,
-  );
+  const quorumLosses = spans.filter(({ kind }) => kind === 'noQuorum');
   const isCutOff = (operation: TimedOperation, at: number): boolean =>
     quorumLosses.some((span) => !span.detail && strands(span, operation) && overlaps(span, at, at));
   const obstacles = [
@@ -135,7 +134,7 @@ function outagesOf(epoch: TimelineEpoch): Outage[] {
       (one) => one.calledAt < end && one.endAt >= end && !isCutOff(one, end - 1),
     );
     const [first] = waiting;
-    if (!obstacle.isSure && !first) continue;
+    if (!first && (!obstacle.isSure || end - obstacle.from < lastingMsMin)) continue;
     const lastAnswer = answers.findLast((at) => at < end) ?? -Infinity;
     const start =
       obstacle.isSure || !first ? obstacle.from : Math.max(obstacle.from, first.calledAt);

@@ -1,5 +1,6 @@
 /** Finds when the leader of an epoch was changed, and what the time before that was spent on. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { isAnsweredByLog } from '#runtime/cluster/operation-store.ts';
 import { confirmationsNeededAmong } from '#runtime/room/corroboration.ts';
 import type { Span } from './spans.ts';
 import type { ChangeMark } from './timeline-recorder.ts';
@@ -67,19 +68,21 @@ function successions(epoch: Epoch, marks: readonly ChangeMark[]): LeaderChange[]
     const seenAt = leader?.from ?? Infinity;
     const between = marks.filter(({ at }) => at > since && at <= seenAt + 1);
     const end = between.findLast(({ type, seat }) => type === 'end' && seat === leader?.seats[0]);
-    const at = end?.at ?? seenAt;
+    const knownAt = end?.at ?? seenAt;
     // A leader that crashes is no leader from then on, but one that is cut off still believes it.
-    const endedAt = Math.min(before?.to ?? at, at, epoch.to);
+    const endedAt = Math.min(before?.to ?? knownAt, knownAt, epoch.to);
     const silence =
       epoch.spans.find(
         (span) => silences(span, before?.seats[0]) && span.from <= endedAt && span.to >= endedAt,
       ) ?? null;
+    // Behind a cut, a screen learns late of the next leader. Its answers show when it had begun at the latest.
+    const at = end || !silence ? knownAt : Math.min(knownAt, firstAnswerAfter(epoch, silence.from));
     const notBefore = silence && silence.kind !== 'away' ? silence.from : since;
     const timeouts = between.filter(
       (mark) => mark.type === 'timeout' && mark.at <= at && mark.at >= notBefore,
     );
     const timeout = decisiveOf(timeouts, epoch, at);
-    since = at;
+    since = knownAt;
     const isStillLeading = !leader && before?.to === Infinity && !silence;
     // Without any of these, the screen has only learnt late of a leader that began at some earlier time.
     if (isStillLeading || !(timeout || (before && (end || silence)))) continue;
@@ -93,6 +96,13 @@ function successions(epoch: Epoch, marks: readonly ChangeMark[]): LeaderChange[]
   }
   return changes;
 }
+
+/** When the log first answered an operation that was called after `time`; `Infinity` if it has not. */
+const firstAnswerAfter = ({ operations }: Epoch, time: number): number =>
+  operations.reduce(
+    (min, one) => (one.calledAt > time && isAnsweredByLog(one) ? Math.min(min, one.endAt) : min),
+    Infinity,
+  );
 
 /** A lying leader has stopped serving with its last answer before `at`. For any other leader, this is `at`. */
 function lieBegin({ spans, answers }: Epoch, leader: Span, at: number): number {

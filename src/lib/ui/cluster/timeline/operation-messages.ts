@@ -7,13 +7,14 @@ import type { EntrySummary, MessageSummary } from '#protocols/shared/contract/di
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import type { TracedStep } from '#runtime/cluster/causal-order.ts';
+import { isAnsweredByLog } from '#runtime/cluster/operation-store.ts';
 import { isProposal, type Sent } from '#ui/cluster/model/events/causes.ts';
 import { messagesSentBy } from '#ui/cluster/model/events/message-matcher.ts';
 import { executesWrite } from '#ui/cluster/model/events/write-phases.ts';
 import { overlaps } from './leader-changes.ts';
 import type { Cause, Part } from './operation-parts.ts';
 import type { OperationSteps } from './operation-steps.ts';
-import { isAnsweredByLog, type TimedOperation, type TimelineEpoch } from './timeline.ts';
+import type { TimedOperation, TimelineEpoch } from './timeline.ts';
 
 export interface OperationArrow {
   readonly from: ReplicaId | 'client';

@@ -39,7 +39,10 @@ export function partsOf(
 ): readonly Part[] {
   const { calledAt, endAt } = operation;
   const obstacles = obstaclesOf(epoch, operation).filter((one) => overlaps(one, calledAt, endAt));
-  const borders = obstacles.flatMap(({ from, to }) => [from, to]);
+  // News of a fault is a little late, so one that follows the call at once has held from the call on.
+  const borders = obstacles.flatMap(({ from, to }) =>
+    from < calledAt + clockSlackMs ? to : [from, to],
+  );
   const times = [calledAt, ...borders.filter((at) => at > calledAt && at < endAt), endAt];
   times.sort((a, b) => a - b);
   const pieces = times.slice(1).map((to, i): Part => {

@@ -2,7 +2,11 @@
 import { suspicionTicks } from '#protocols/shared/client/core.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed, type AnyOutline } from '#protocols/registry.ts';
-import type { KnownClient, Operation } from '#runtime/cluster/operation-store.ts';
+import {
+  isAnsweredByLog,
+  type KnownClient,
+  type Operation,
+} from '#runtime/cluster/operation-store.ts';
 import { clientOfMember } from '#runtime/simulator/client-members.ts';
 import { stateOf } from '#ui/cluster/model/events/command-history.ts';
 import { leaderChangesOf, type LeaderChange } from './leader-changes.ts';
@@ -118,9 +122,6 @@ function epochOf(
   const epoch = { observed, protocol, from, to, slowMs, spans, operations, answers };
   return { ...epoch, changes: leaderChangesOf(epoch) };
 }
-
-export const isAnsweredByLog = ({ reported: { served, answer } }: Operation): boolean =>
-  served === 'log' && Boolean(answer?.index);
 
 function answerStateOf(
   { client, calledAt, reported: { command, request, answer } }: Operation,

@@ -33,12 +33,12 @@ export async function runReplayCommand(name: string, historyFile?: string): Prom
   // Students' code needs larger budgets, so only a run that contains such code is replayed with them.
   const plain = await play('skip');
   const { report } = plain.hasForeignCode ? await play('run') : plain;
-  for (const line of await describeRun(file, plain.skipped, historyFile)) printLine(line);
-  for (const line of reportOf(report)) printLine(line);
+  const chapters = await describeRun(file, plain.skipped, historyFile);
+  for (const line of [...findingsOf(report), ...chapters, report.title]) printLine(line);
   return { equal: 0, different: 1, 'not replayed': 2 }[report.state];
 }
 
-function* reportOf({ title, incarnations, gaps, difference }: ReplayReport): Generator<string> {
+function* findingsOf({ incarnations, gaps, difference }: ReplayReport): Generator<string> {
   for (const incarnation of incarnations) {
     yield `${incarnation.title}: ${incarnation.result}`;
     for (const gap of incarnation.gaps) yield `  ${gap}`;
@@ -51,5 +51,4 @@ function* reportOf({ title, incarnations, gaps, difference }: ReplayReport): Gen
     yield `  now       ${difference.now}`;
     if (difference.because !== '') yield `  ${difference.because}`;
   }
-  yield title;
 }

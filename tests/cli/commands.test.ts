@@ -97,7 +97,7 @@ if (isFullSize) {
     const step = toJsonLine({ type: 'step', at: 0, event: endlessLoopEvent, effects: [] });
     const hostile = { ...eve, text: `${eve.text.split('\n')[0]}\n${step}` };
     const { lines } = command('replay', await savedRunFileOf('multipaxos', [ana, hostile, ben]));
-    expect(lines.slice(-4)).toEqual([
+    expect([...lines.slice(0, 3), lines.at(-1)]).toEqual([
       expect.stringMatching(/^Replica 0.*all equal/),
       expect.stringMatching(/^Replica 1.*one of them does not end/),
       expect.stringMatching(/^Replica 2.*all equal/),

@@ -23,7 +23,7 @@ import {
   readJsonFixture,
   shiftProtocolVersion,
 } from './releases.ts';
-import { messagesSentIn } from '#runtime/cluster/cluster-model.ts';
+import { messagesSentDuring } from '../ui/cluster/timeline/sent-messages.ts';
 import { tabStorage } from '#runtime/platform/site-data.ts';
 import { dropPlayedFile, playedFile } from '#ui/base/work/played-file.ts';
 import { chaptersOf } from '#ui/cluster/timeline/chapters.ts';
@@ -83,7 +83,7 @@ function storyOf({ moments, events, timeline }: StageHistory) {
   const flights = pictures.flatMap(({ flights }) => flights);
   const seats = pictures.flatMap(({ seats }) => seats);
   return {
-    sent: timeline.epochs.map(({ cluster }) => messagesSentIn(cluster)),
+    sent: messagesSentDuring({ timeline }),
     messages: new Set(
       flights.map(({ message, lost }) => `${message.name} ${message.shape} ${lost}`),
     ),

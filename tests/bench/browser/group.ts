@@ -62,7 +62,8 @@ async function measureLoad(pages: readonly Page[]) {
     const each = await Promise.all(pages.map((page) => page.evaluate(() => globalThis.sentBytes)));
     return each.reduce((sum, bytes) => sum + bytes) / pages.length;
   };
-  const [before, startedAt] = [await sent(), performance.now()];
+  const before = await sent();
+  const startedAt = performance.now();
   const percent = await cpuPercentPerPage(pages);
   return { percent, kBPerSecond: ((await sent()) - before) / (performance.now() - startedAt) };
 }

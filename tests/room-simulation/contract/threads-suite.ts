@@ -200,8 +200,11 @@ export function workerSuite(test: ContractTest): void {
     const result = { ok: true, value: 'v' };
     const reply = { type: 'done', seq: 1, index: 1, result, leader: null };
     near.postMessage([{ client: clientBoot.self, reply }]);
-    await waitUntil(rig, () => fromWorker.length > 0);
+    await waitUntil(rig, () => fromWorker.length > 1);
     worker.terminate();
-    expect(fromWorker).toMatchObject([{ type: 'settled', id: 7, result }]);
+    expect(fromWorker).toMatchObject([
+      { type: 'requested', id: 7, seq: 1 },
+      { type: 'settled', id: 7, result },
+    ]);
   });
 }

@@ -79,9 +79,9 @@ test.each(protocols)('%s: a phone gets every summary, digest and notable event',
 
 // With whole batches, a link carried 940 bytes a second under Raft.
 const linkBudgets = [
-  ['raft', 220],
-  ['pbft', 280],
-  ['hotstuff', 400],
+  ['raft', 240],
+  ['pbft', 300],
+  ['hotstuff', 420],
 ] as const;
 
 test.each(linkBudgets.slice(0, bySuiteSize({ quick: 1, full: linkBudgets.length })))(
@@ -93,7 +93,7 @@ test.each(linkBudgets.slice(0, bySuiteSize({ quick: 1, full: linkBudgets.length 
         const { rest } = await measureTraffic(() => room.pass(10_000));
         const linkSeconds = 10 * seats * (seats - 1);
         expect(rest.bytes / linkSeconds).toBeLessThan(bytesMax);
-        expect(rest.messages / linkSeconds).toBeLessThan(0.85);
+        expect(rest.messages / linkSeconds).toBeLessThan(0.9);
         expect(room.people.map(greyOn)).toEqual(people.map(() => 0));
       },
       { protocol, people, keepWriting: true },

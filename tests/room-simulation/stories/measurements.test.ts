@@ -10,21 +10,8 @@ import { nonEmpty, present } from '../../setup/present.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { runCommand, performAction, press, writeKey } from './helpers/actions.ts';
-import {
-  commandLineOn,
-  sessionOf,
-  storeOn,
-  viewOf,
-  waitForLeader,
-  peopleExcept,
-} from './helpers/screen.ts';
-import {
-  expectOnScreens,
-  inRoom,
-  plainDevices,
-  screenWaitMsMax,
-  waitFor,
-} from './helpers/story.ts';
+import { sessionOf, storeOn, viewOf, waitForLeader, peopleExcept } from './helpers/screen.ts';
+import { expectOnScreens, inRoom, plainDevices } from './helpers/story.ts';
 import { openTimeline } from './helpers/timeline.ts';
 
 /** What the sheet *Measured in this room* says of messages. */

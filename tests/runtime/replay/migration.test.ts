@@ -11,7 +11,7 @@ import { checksumOfValue } from '#runtime/tab/storage/checksum.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import { changeCore, readFixture } from '../../formats/releases.ts';
 import { present } from '../../setup/present.ts';
-import { messagesSentIn } from '#runtime/cluster/cluster-model.ts';
+import { messagesSentDuring } from '../../ui/cluster/timeline/sent-messages.ts';
 
 /** Replaces a line in the recording of the member `name`. */
 type Change = (line: SavedRunLine, name: string) => SavedRunLine | SavedRunLine[];
@@ -32,8 +32,7 @@ async function play(fixture: string, change: Change = (line) => line) {
   if (!replayed.ok) throw new Error(replayed.error);
   const run = await playSavedRun(file, replayed, () => undefined);
   const { picture } = present(run.moments.at(-1));
-  const { cluster } = present(run.timeline?.epochs.at(-1));
-  const sent = Object.values(messagesSentIn(cluster)).reduce((sum, count) => sum + count, 0);
+  const sent = messagesSentDuring(run);
   const seat = (wanted: string) => present(picture.seats.find((one) => one.name === wanted));
   return { ...run, picture, sent, seat };
 }

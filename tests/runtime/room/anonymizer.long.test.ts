@@ -10,6 +10,7 @@ import { r } from '../../protocols/fixtures/ids.ts';
 import { gzipText, SaveRunFixture } from './save-run-fixture.ts';
 import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
+import { messagesSentDuring } from '../../ui/cluster/timeline/sent-messages.ts';
 
 const names = ['Marked Ana', 'Marked Ben', 'Marked Eve', 'Marked Ida'];
 
@@ -29,9 +30,12 @@ function secretsIn(file: Bytes): Set<string> {
 async function messagesIn(file: Bytes) {
   const outcome = await replaySavedRun(file, () => undefined);
   if (!outcome.ok) throw new Error(outcome.error);
-  const { moments } = await playSavedRun(file, outcome, () => undefined);
-  const flights = moments.flatMap(({ picture }) => picture.flights);
-  return { sent: moments.at(-1)?.sent, names: new Set(flights.map(({ message }) => message.name)) };
+  const run = await playSavedRun(file, outcome, () => undefined);
+  const flights = run.moments.flatMap(({ picture }) => picture.flights);
+  return {
+    sent: messagesSentDuring(run),
+    names: new Set(flights.map(({ message }) => message.name)),
+  };
 }
 
 test.each(sampleProtocols(protocolNames))(

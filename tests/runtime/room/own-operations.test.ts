@@ -5,6 +5,7 @@ import { clientId } from '#protocols/shared/contract/ids.ts';
 import { operationsSchema } from '#runtime/room/operations/messages.ts';
 import { collectMsFor } from '#runtime/room/operations/operation-exchange.ts';
 import { operationsKeptMax, OwnOperations } from '#runtime/room/operations/own-operations.ts';
+import { nonEmpty } from '../../setup/present.ts';
 
 const put = (value) => ({ op: 'put', key: 'x', value });
 const done = { ok: true, value: 'v' };
@@ -55,7 +56,7 @@ test.each([1, 16_000])(
     const reports = allReportsOf(own);
     const numbers = reports.flatMap(({ operations }) => operations.map(({ number }) => number));
     expect(numbers.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 200 }, (_, i) => i));
-    for (const report of reports) {
+    for (const report of nonEmpty(reports)) {
       expect(v.is(operationsSchema, report)).toBe(true);
       expect(JSON.stringify(report).length).toBeLessThan(8_000);
     }

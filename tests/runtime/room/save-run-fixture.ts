@@ -71,6 +71,7 @@ export class SaveRunFixture {
     recordings.incarnations.begin(this.head(0));
     recordings.incarnations.add(1, this.incarnations[0]?.text ?? '');
     const members = { present: () => genesis.roster };
+    const operations = { catchUpWithAll: () => Promise.resolve() };
     const names = new Map(genesis.roster.map(({ id, name }) => [id, name]));
     const session = {
       id: ids[0],
@@ -80,6 +81,7 @@ export class SaveRunFixture {
       moderation: { names },
       recordings,
       members,
+      operations,
       run: { genesis, setting: { voters: ids }, membership: { members: ids } },
     } as unknown as RoomSession;
     const { signal } = new AbortController();

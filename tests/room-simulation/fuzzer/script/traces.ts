@@ -7,6 +7,7 @@ import { csvByPerson, csvByQuestion } from '#features/workshop/ui/results/csv.ts
 import { voterNameLookup } from '#features/workshop/ui/results/save.ts';
 import type { Person } from '../../person.ts';
 import { scriptTextPattern, type Script } from './script.ts';
+import { timelineOn } from '../../timeline.ts';
 
 /** Where a promise is broken, in words. `kind` names the promise. */
 export interface Trace {
@@ -39,7 +40,8 @@ function roomDataOn({ guest, screen, view }: Person): object {
   if (!screen || !view) return { hall: guest?.state.cluster };
   return {
     view,
-    past: screen.timeTravel.run,
+    past: [screen.timeTravel.run.moments, screen.timeTravel.run.events],
+    timeline: timelineOn({ screen }),
     written: view.door && screen.filterText(screen.facilitatorActions.written()),
   };
 }

@@ -18,6 +18,7 @@ import { numberedMemberId } from '../guard/guard-fixture.ts';
 import { StudentFileCluster } from './student-file-cluster.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { gzip } from '#runtime/platform/gzip.ts';
+import { messagesSentDuring } from '../../../ui/cluster/timeline/sent-messages.ts';
 
 /** It leads from its start. */
 const wrong = sampleSource.replace(/^waitForLeader\(\);/m, "role = 'leader';");
@@ -101,8 +102,9 @@ test('a page shows the run and its broken rule from tapes alone, and cannot carr
 test('without running the files, a page shows their messages, and says that their state is not recorded', async () => {
   const outcome = await replaySavedRun(file, () => undefined);
   if (!outcome.ok) throw new Error(outcome.error);
-  const last = (await playSavedRun(file, outcome, () => undefined)).moments.at(-1);
-  expect(last?.sent).toBeGreaterThan(0);
+  const run = await playSavedRun(file, outcome, () => undefined);
+  const last = run.moments.at(-1);
+  expect(messagesSentDuring(run)).toBeGreaterThan(0);
   expect(new Set(last?.picture.seats.map(({ isUnrecorded }) => isUnrecorded))).toEqual(
     new Set([true]),
   );

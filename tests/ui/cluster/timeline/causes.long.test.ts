@@ -134,7 +134,7 @@ describe.each(cases.flatMap((one) => seeds.map((seed) => [...one, seed])))(
       expect(outage.detail).toContain(wording.nameOf(victim));
       expect(causes.flat()).toEqual(expect.arrayContaining(['timeout', 'change']));
       const known = causes.filter((ofOne) => !ofOne.includes('unknown'));
-      if (fault === 'crash') expect(known.length).toBeGreaterThanOrEqual(0.9 * during.length);
+      expect(known.length).toBeGreaterThanOrEqual((fault === 'crash' ? 0.9 : 0.5) * during.length);
     });
   },
 );

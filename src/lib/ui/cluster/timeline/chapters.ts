@@ -3,14 +3,14 @@ import { isAnsweredByLog } from '#runtime/cluster/operation-store.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatLatency } from '#ui/base/kit/text/durations.ts';
 import { capitalized } from '#ui/base/kit/text/names.ts';
-import { overlaps, type LeaderChange } from './leader-changes.ts';
+import { overlapsPeriod, type TimedLeaderChange } from './leader-changes.ts';
 import { changeNameOf, strands } from './operation-parts.ts';
 import { describeFaults, describeSpan, faultsIn, lastingMsMin } from './span-text.ts';
 import type { Span } from './spans.ts';
 import { durationOf, type TimedOperation, type Timeline, type TimelineEpoch } from './timeline.ts';
 import type { Wording } from './wording.ts';
 
-export interface Chapter {
+export interface RunChapter {
   readonly kind: 'epoch' | 'outage' | 'slow' | 'leader' | 'partition' | 'fork' | 'conviction';
   readonly from: number;
   readonly to: number;
@@ -24,7 +24,7 @@ export interface Chapter {
 type Names = Pick<Wording, 'nameOf'>;
 
 /** In the order of time. */
-export function chaptersOf({ epochs, to }: Timeline, wording: Names): readonly Chapter[] {
+export function chaptersOf({ epochs, to }: Timeline, wording: Names): readonly RunChapter[] {
   const chapters = epochs.flatMap((epoch, i) => {
     const outages = outagesOf(epoch);
     const all = [
@@ -34,7 +34,7 @@ export function chaptersOf({ epochs, to }: Timeline, wording: Names): readonly C
       ...slowChaptersOf(epoch, outages, wording),
       ...epoch.changes.flatMap((change) => chapterOfChange(change, epoch, wording) ?? []),
     ];
-    return all.map((chapter): Chapter => {
+    return all.map((chapter): RunChapter => {
       const end = chapter.to === Infinity ? epoch.to : chapter.to;
       const isOpen = chapter.to === Infinity && end === to;
       return { ...chapter, from: Math.max(chapter.from, epoch.from), to: end, isOpen };
@@ -43,7 +43,7 @@ export function chaptersOf({ epochs, to }: Timeline, wording: Names): readonly C
   return chapters.sort((a, b) => a.from - b.from);
 }
 
-type Draft = Omit<Chapter, 'isOpen'>;
+type Draft = Omit<RunChapter, 'isOpen'>;
 
 /** `1:05`: the time since the run began. */
 export function formatRunTime(ms: number): string {
@@ -52,7 +52,7 @@ export function formatRunTime(ms: number): string {
 }
 
 /** `2.3 s`, or `2.3 s so far`. */
-export const formatChapterLength = ({ from, to, isOpen }: Chapter): string =>
+export const formatChapterLength = ({ from, to, isOpen }: RunChapter): string =>
   formatLatency(Math.max(0, to - from)) + (isOpen ? ' so far' : '');
 
 function beginningOf(epoch: TimelineEpoch, all: readonly TimelineEpoch[]): Draft {
@@ -70,14 +70,15 @@ function chapterOfSpan(span: Span, wording: Names): Draft | null {
 }
 
 function chapterOfChange(
-  { waitFrom: from, timeoutAt, at: to, before, leader }: LeaderChange,
+  { waitFrom: from, timeoutAt, at: to, before, leader }: TimedLeaderChange,
   { protocol: { terms }, spans }: TimelineEpoch,
   wording: Names,
 ): Draft | null {
   if (!before || !leader) return null;
   const name = describeSpan(leader, wording);
   const loss = spans.findLast(
-    (span) => span.kind === 'noQuorum' && span.detail && overlaps(span, from, timeoutAt ?? to),
+    (span) =>
+      span.kind === 'noQuorum' && span.detail && overlapsPeriod(span, from, timeoutAt ?? to),
   );
   const quorumAt = Math.min(loss?.to ?? from, timeoutAt ?? to);
   const stages = [
@@ -112,7 +113,9 @@ function outagesOf(epoch: TimelineEpoch): Outage[] {
   const { spans, changes, operations, answers, slowMs } = epoch;
   const quorumLosses = spans.filter(({ kind }) => kind === 'noQuorum');
   const isCutOff = (operation: TimedOperation, at: number): boolean =>
-    quorumLosses.some((span) => !span.detail && strands(span, operation) && overlaps(span, at, at));
+    quorumLosses.some(
+      (span) => !span.detail && strands(span, operation) && overlapsPeriod(span, at, at),
+    );
   const obstacles = [
     ...changes
       .filter(({ before, leader }) => before || !leader)
@@ -167,7 +170,9 @@ function causesOf(epoch: TimelineEpoch, from: number, to: number, leader: Span |
   return [...new Set([...ofLeader, ...during])];
 }
 
-/** Where the lead goes round, one silent replica causes an outage in each round. Such outages make one chapter. */
+const separateOutagesMax = 3;
+
+/** Where the lead goes round, one silent replica causes an outage in each round. Many such outages make one chapter. */
 function outageChaptersOf(
   outages: readonly Outage[],
   { protocol: { terms } }: TimelineEpoch,
@@ -181,7 +186,10 @@ function outageChaptersOf(
     if (isAlike) runs.at(-1)?.push(outage);
     else runs.push([outage]);
   }
-  return runs.map((run): Draft => {
+  const chapters = runs.flatMap((run) =>
+    run.length > separateOutagesMax ? [run] : run.map((one) => [one]),
+  );
+  return chapters.map((run): Draft => {
     const [{ from, leader }] = run as [Outage];
     const { to } = run.at(-1) as Outage;
     const faults = describeFaults(
@@ -193,8 +201,9 @@ function outageChaptersOf(
     const waited = count > 0 ? `${pluralize(count, 'operation')} waited` : '';
     const ended = run.filter((one) => one.to < Infinity);
     const longest = formatLatency(Math.max(0, ...ended.map((one) => one.to - one.from)));
-    const title = run.length > 1 ? `${run.length} outages of up to ${longest}` : 'Outage';
-    const detail = [faults || 'No fault is known', led, waited].filter(Boolean).join('. ');
+    const title = run.length > 1 ? `${run.length} outages` : 'Outage';
+    const length = run.length > 1 ? `The longest took ${longest}` : '';
+    const detail = [length, faults || 'No fault is known', led, waited].filter(Boolean).join('. ');
     return { kind: 'outage', from, to, title, detail };
   });
 }

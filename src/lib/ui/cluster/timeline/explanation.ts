@@ -30,7 +30,13 @@ export function explanationOf(
   });
   const messages = messagesOf(epoch, operation, steps, parts);
   const faults = describeFaults(faultsIn(epoch, operation.calledAt, operation.endAt), wording);
+  const arrows = messages.phases.flatMap((phase) => phase.arrows);
+  const legend = [
+    arrows.some(({ isLost }) => isLost) && 'A cross ends a message to a replica that was down.',
+    arrows.some(({ isRefusal }) => isRefusal) && 'A coloured arrow is a refusal.',
+  ];
   const notes = [
+    legend.filter(Boolean).join(' '),
     faults && `Meanwhile: ${faults}.`,
     describeAnswer(operation, epoch, wording),
     messages.isUntraced && 'The traces here do not show its messages, so none are drawn.',

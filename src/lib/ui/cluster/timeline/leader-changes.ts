@@ -6,7 +6,7 @@ import type { Span } from './spans.ts';
 import type { ChangeMark } from './timeline-recorder.ts';
 import type { TimelineEpoch } from './timeline.ts';
 
-export interface LeaderChange {
+export interface TimedLeaderChange {
   /** From here on, the replicas waited for a leader that did not serve them. */
   readonly waitFrom: number;
   /** When the first of them gave up; `Infinity` if none has yet, and `null` if the traces do not say. */
@@ -25,8 +25,11 @@ type Epoch = Omit<TimelineEpoch, 'changes'>;
 /** A false trace could claim any number of changes. */
 const changesMax = 512;
 
-export const overlaps = (span: Pick<Span, 'from' | 'to'>, from: number, to: number): boolean =>
-  span.from < to && span.to > from;
+export const overlapsPeriod = (
+  span: Pick<Span, 'from' | 'to'>,
+  from: number,
+  to: number,
+): boolean => span.from < to && span.to > from;
 
 /** Whether `span` keeps `seat` from leading. */
 export const silences = ({ kind, seats, detail }: Span, seat: ReplicaId | undefined): boolean =>
@@ -34,11 +37,13 @@ export const silences = ({ kind, seats, detail }: Span, seat: ReplicaId | undefi
   seats.includes(seat) &&
   (['down', 'paused', 'away'].includes(kind) || (kind === 'noQuorum' && detail !== 'anywhere'));
 
-export function leaderChangesOf(epoch: Epoch): readonly LeaderChange[] {
+export function leaderChangesOf(epoch: Epoch): readonly TimedLeaderChange[] {
   // Replicas that cannot reach a quorum time out in vain, and a liar's trace may say anything.
   const excuses = epoch.spans.filter(({ kind }) => kind === 'noQuorum' || kind === 'lie');
   const marks = epoch.observed.marks.filter(({ type, seat, at }) => {
-    const holding = excuses.filter((one) => one.seats.includes(seat) && overlaps(one, at, at));
+    const holding = excuses.filter(
+      (one) => one.seats.includes(seat) && overlapsPeriod(one, at, at),
+    );
     const isStable = epoch.protocol.terms.staleLeaderText !== null;
     return holding.every(({ kind }) => isStable && (kind === 'lie' || type === 'end'));
   });
@@ -58,9 +63,9 @@ function decisiveOf(
 }
 
 /** The changes of a leader that stays until it fails. */
-function successions(epoch: Epoch, marks: readonly ChangeMark[]): LeaderChange[] {
+function successions(epoch: Epoch, marks: readonly ChangeMark[]): TimedLeaderChange[] {
   const leaders = epoch.spans.filter(({ kind }) => kind === 'leader').slice(-changesMax);
-  const changes: LeaderChange[] = [];
+  const changes: TimedLeaderChange[] = [];
   let since = -Infinity;
   for (const [i, leader] of [...leaders, null].entries()) {
     const before = leaders[i - 1] ?? null;
@@ -107,15 +112,16 @@ const firstAnswerAfter = ({ operations }: Epoch, time: number): number =>
 /** A lying leader has stopped serving with its last answer before `at`. For any other leader, this is `at`. */
 function lieBegin({ spans, answers }: Epoch, leader: Span, at: number): number {
   const lie = spans.find(
-    (span) => span.kind === 'lie' && span.seats[0] === leader.seats[0] && overlaps(span, at, at),
+    (span) =>
+      span.kind === 'lie' && span.seats[0] === leader.seats[0] && overlapsPeriod(span, at, at),
   );
   return lie ? Math.max(lie.from, answers.findLast((time) => time < at) ?? -Infinity) : at;
 }
 
 /** Where the lead goes round: the turns that the replicas gave up. */
-function skippedTurns(epoch: Epoch, marks: readonly ChangeMark[]): LeaderChange[] {
+function skippedTurns(epoch: Epoch, marks: readonly ChangeMark[]): TimedLeaderChange[] {
   const { cluster } = epoch.observed;
-  const changes: LeaderChange[] = [];
+  const changes: TimedLeaderChange[] = [];
   // Fewer timeouts end no turn, and a false trace could claim them.
   const needed = confirmationsNeededAmong(cluster.membership.voters.length, cluster.genesis);
   const areEnough = (some: readonly ChangeMark[]): boolean =>

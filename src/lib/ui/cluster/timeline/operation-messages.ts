@@ -11,7 +11,7 @@ import { isAnsweredByLog } from '#runtime/cluster/operation-store.ts';
 import { isProposal, type Sent } from '#ui/cluster/model/events/causes.ts';
 import { messagesSentBy } from '#ui/cluster/model/events/message-matcher.ts';
 import { executesWrite } from '#ui/cluster/model/events/write-phases.ts';
-import { overlaps } from './leader-changes.ts';
+import { overlapsPeriod } from './leader-changes.ts';
 import type { Cause, Part } from './operation-parts.ts';
 import type { OperationSteps } from './operation-steps.ts';
 import type { TimedOperation, TimelineEpoch } from './timeline.ts';
@@ -253,7 +253,7 @@ function changeMessagesOf(
   const waited = parts.filter(({ cause }) => cause === 'change');
   const periods = changes
     .map(({ timeoutAt, at }) => ({ from: timeoutAt ?? at, to: at }))
-    .filter(({ from, to }) => waited.some((part) => overlaps(part, from - 1, to + 1)));
+    .filter(({ from, to }) => waited.some((part) => overlapsPeriod(part, from - 1, to + 1)));
   const inPeriods = causes.sent.filter(({ step: { event } }) =>
     periods.some(({ from, to }) => event.at >= from && event.at <= to),
   );

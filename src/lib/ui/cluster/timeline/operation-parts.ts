@@ -6,7 +6,7 @@
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import { leadershipOf } from '#ui/cluster/headline/claims.ts';
-import { overlaps, silences } from './leader-changes.ts';
+import { overlapsPeriod, silences } from './leader-changes.ts';
 import { clockSlackMs, type OperationSteps } from './operation-steps.ts';
 import type { Span } from './spans.ts';
 import type { TimedOperation, TimelineEpoch } from './timeline.ts';
@@ -38,16 +38,21 @@ export function partsOf(
   steps: Pick<OperationSteps, 'path'>,
 ): readonly Part[] {
   const { calledAt, endAt } = operation;
-  const obstacles = obstaclesOf(epoch, operation).filter((one) => overlaps(one, calledAt, endAt));
-  // News of a fault is a little late, so one that follows the call at once has held from the call on.
-  const borders = obstacles.flatMap(({ from, to }) =>
-    from < calledAt + clockSlackMs ? to : [from, to],
+  const obstacles = obstaclesOf(epoch, operation).filter((one) =>
+    overlapsPeriod(one, calledAt, endAt),
   );
+  // In a room, news of a fault is a little late. So a fault that follows the call at once has held from the call on.
+  const knownFrom = calledAt + (epoch.observed.cluster.self === null ? 0 : clockSlackMs);
+  const borders = obstacles.flatMap(({ from, to }) => (from < knownFrom ? to : [from, to]));
   const times = [calledAt, ...borders.filter((at) => at > calledAt && at < endAt), endAt];
   times.sort((a, b) => a - b);
   const pieces = times.slice(1).map((to, i): Part => {
     const from = times[i] ?? to;
-    return { cause: obstacles.find((one) => overlaps(one, from, to))?.cause ?? 'commit', from, to };
+    return {
+      cause: obstacles.find((one) => overlapsPeriod(one, from, to))?.cause ?? 'commit',
+      from,
+      to,
+    };
   });
   const explained = joined(pieces).flatMap((part) =>
     part.cause === 'commit' ? explainRest(epoch, operation, part, steps.path) : part,
@@ -113,7 +118,7 @@ function explainRest(
   rest: Part,
   path: OperationSteps['path'],
 ): Part[] {
-  const holding = spans.filter((span) => overlaps(span, rest.from, rest.to));
+  const holding = spans.filter((span) => overlapsPeriod(span, rest.from, rest.to));
   const isCalm = holding.every(({ kind }) => harmless.has(kind));
   const isSlowed = holding.some(({ kind }) => slowing.has(kind)) && rest.from >= seenFrom;
   if (isCalm && isSlowed) return [rest];
@@ -140,7 +145,11 @@ function explainRest(
     if (cause.type === 'timeout') {
       reach(at - cause.silentTicks);
       reach(at, protocol.terms.leaderTimers.includes(cause.timer) ? 'timeout' : 'timer');
-    } else if (cause.type === 'request' && againAt > rest.from && againAt <= at + clockSlackMs) {
+    } else if (
+      cause.type === 'request' &&
+      againAt > rest.from &&
+      againAt <= Math.min(rest.to, at + clockSlackMs)
+    ) {
       if (cause.first.some(({ writer }) => writer === operation.client.member))
         reach(at - flightTicks, 'retry');
     }

@@ -1,6 +1,6 @@
 /** One operation in words. */
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
-import { mapCommandTexts } from '#protocols/shared/contract/service/commands.ts';
+import { mapCommandTexts, type StoreCommand } from '#protocols/shared/contract/service/commands.ts';
 import { sanitizeInline, shorten } from '#protocols/shared/contract/display/words.ts';
 import { formatLatency } from '#ui/base/kit/text/durations.ts';
 import { outcomeOf, servedText } from '#ui/cluster/model/events/command-history.ts';
@@ -41,7 +41,10 @@ export function describeAnswer(
   const { command, served, answer } = filter(reported);
   if (!answer) return state === 'waiting' ? '' : 'It may have executed all the same.';
   const { result, index, tentative = false } = answer;
-  const outcome = outcomeOf(command, { ...result, value: result.value && inline(result.value) });
+  const outcome = outcomeOf(command as StoreCommand, {
+    ...result,
+    value: result.value && inline(result.value),
+  });
   const facts = [
     `Answer: ${outcome.replace(/^= /, '') || 'acknowledged'}`,
     served === 'log' && index > 0 && protocol.terms.positionText(index),

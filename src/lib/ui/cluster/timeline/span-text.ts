@@ -2,8 +2,8 @@
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { describeCutLinks } from '#ui/cluster/model/link-faults.ts';
-import { overlaps } from './leader-changes.ts';
-import type { FaultKind, Span } from './spans.ts';
+import { overlapsPeriod } from './leader-changes.ts';
+import type { FaultSpanKind, Span } from './spans.ts';
 import type { TimelineEpoch } from './timeline.ts';
 import type { Wording } from './wording.ts';
 
@@ -13,7 +13,7 @@ const downTexts: Readonly<Record<string, string>> = {
   removed: 'is removed',
 };
 
-const isFault = (span: Span): span is Span & { readonly kind: FaultKind } =>
+const isFault = (span: Span): span is Span & { readonly kind: FaultSpanKind } =>
   !['leader', 'noQuorum', 'fork', 'conviction'].includes(span.kind);
 
 /** A tab reports its links one by one. What holds for a shorter time, in ms, is only a step towards another fault. */
@@ -21,7 +21,8 @@ export const lastingMsMin = 50;
 
 export const faultsIn = ({ spans }: TimelineEpoch, from: number, to: number): Span[] =>
   spans.filter(
-    (span) => isFault(span) && span.to - span.from >= lastingMsMin && overlaps(span, from, to),
+    (span) =>
+      isFault(span) && span.to - span.from >= lastingMsMin && overlapsPeriod(span, from, to),
   );
 
 export function describeSpan(span: Span, { nameOf }: Pick<Wording, 'nameOf'>): string {

@@ -12,7 +12,7 @@ import { faultyLinksOf, type FaultyLink } from '#ui/cluster/model/link-faults.ts
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';
 import { deviceFaults } from '#ui/cluster/model/seat-text.ts';
 
-export type FaultKind =
+export type FaultSpanKind =
   | 'down'
   | 'paused'
   /** Its tab has left, or its link to the observer is silent. */
@@ -34,7 +34,7 @@ export type FaultKind =
 
 export interface Fact {
   /** `noQuorum`: these seats reach too few running voters. */
-  readonly kind: FaultKind | 'leader' | 'noQuorum' | 'fork' | 'conviction';
+  readonly kind: FaultSpanKind | 'leader' | 'noQuorum' | 'fork' | 'conviction';
   /** For a partition, all seats but those of its largest side. */
   readonly seats: readonly ReplicaId[];
   /** The term or view of a leader. */

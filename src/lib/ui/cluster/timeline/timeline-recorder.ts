@@ -55,7 +55,8 @@ export class ObservedEpoch {
 
   constructor(cluster: ClusterState, chart: ObservedEpoch['chart'], now: number) {
     this.key = `${cluster.genesis.epoch}/${cluster.genesis.createdAt}`;
-    this.from = this.#seenAt = now;
+    this.from = now;
+    this.#seenAt = now;
     this.cluster = cluster;
     this.chart = chart;
     this.#protocol = protocolNamed(cluster.genesis.protocol);
@@ -77,11 +78,13 @@ export class ObservedEpoch {
 
   observe(cluster: ClusterState, at: number): void {
     const before = this.cluster;
-    const now = (this.#seenAt = Math.max(this.#seenAt, at));
+    const now = Math.max(this.#seenAt, at);
+    this.#seenAt = now;
     this.cluster = cluster;
     let isChanged = clusterFields.some((field) => cluster[field] !== before[field]);
     for (const id of cluster.seats === before.seats ? [] : cluster.membership.members) {
-      const [was, is] = [seatIn(before, id), seatIn(cluster, id)];
+      const was = seatIn(before, id);
+      const is = seatIn(cluster, id);
       if (was === is) continue;
       isChanged ||= !this.#hasSameFacts(was, is);
       if (was.summary !== is.summary) this.#noteLog(is, was, now);

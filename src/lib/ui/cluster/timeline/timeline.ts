@@ -9,7 +9,7 @@ import {
 } from '#runtime/cluster/operation-store.ts';
 import { clientOfMember } from '#runtime/simulator/client-members.ts';
 import { stateOf } from '#ui/cluster/model/events/command-history.ts';
-import { leaderChangesOf, type LeaderChange } from './leader-changes.ts';
+import { leaderChangesOf, type TimedLeaderChange } from './leader-changes.ts';
 import type { Span } from './spans.ts';
 import type { ObservedEpoch, TimelineRecorder } from './timeline-recorder.ts';
 
@@ -35,7 +35,7 @@ export interface TimelineEpoch {
   readonly operations: readonly TimedOperation[];
   /** When clients got answers from the log, in ascending order. */
   readonly answers: readonly number[];
-  readonly changes: readonly LeaderChange[];
+  readonly changes: readonly TimedLeaderChange[];
 }
 
 export interface Timeline {
@@ -70,7 +70,11 @@ export function timelineOf(recorder: TimelineRecorder, now: number): Timeline {
     newest.get(member + epoch) !== id;
   const epochs = [...byEpoch].map(([observed, operations]) => {
     const spans = spansOf(observed, partsOf.get(observed.key) ?? []);
-    return epochOf(observed, spans, operations, { now, isReplaced });
+    return epochOf(observed, spans, operations, {
+      now,
+      isReplaced,
+      isLast: observed === all.at(-1),
+    });
   });
   return { recorder, from: epochs[0]?.from ?? 0, to: epochs.at(-1)?.to ?? now, epochs, clients };
 }
@@ -86,6 +90,8 @@ function spansOf(observed: ObservedEpoch, parts: readonly ObservedEpoch[]): read
 
 interface Present {
   readonly now: number;
+  /** Whether the run ends in this epoch. What waits at that end may still get its answer. */
+  readonly isLast: boolean;
   readonly isReplaced: (client: KnownClient) => boolean;
 }
 
@@ -93,7 +99,7 @@ function epochOf(
   observed: ObservedEpoch,
   spans: readonly Span[],
   reported: readonly Operation[],
-  { now, isReplaced }: Present,
+  { now, isLast, isReplaced }: Present,
 ): TimelineEpoch {
   const { from, cluster } = observed;
   const { genesis, timing, membership } = cluster;
@@ -105,7 +111,7 @@ function epochOf(
     const { client, calledAt, answeredAt, offsetMs } = operation;
     const lastWordAt = client.endedAt ?? (isReplaced(client) ? client.reportedAt + offsetMs : to);
     const endAt = Math.max(calledAt, answeredAt ?? Math.min(to, lastWordAt));
-    const isOver = observed.to <= now || lastWordAt < to;
+    const isOver = !isLast || lastWordAt < to;
     const simulated = genesis.roster[clientOfMember(client.member) ?? -1]?.id ?? null;
     return {
       ...operation,

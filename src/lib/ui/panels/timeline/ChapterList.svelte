@@ -4,23 +4,23 @@
   import {
     formatChapterLength,
     formatRunTime,
-    type Chapter,
+    type RunChapter,
   } from '#ui/cluster/timeline/chapters.ts';
 
   /** The chapters of a run. Each leads to its moment on the stage, or fills the timeline. */
   interface Props {
-    readonly chapters: readonly Chapter[];
+    readonly chapters: readonly RunChapter[];
     /** When the run began, and the first moment that the stage can show. */
     readonly start: number;
     readonly stageStart: number;
-    readonly onShow: (chapter: Chapter) => void;
-    readonly onZoom: (chapter: Chapter) => void;
+    readonly onShow: (chapter: RunChapter) => void;
+    readonly onZoom: (chapter: RunChapter) => void;
   }
   const { chapters, start, stageStart, onShow, onZoom }: Props = $props();
 
   const pageLength = 100;
   let count = $state(pageLength);
-  const tones: Partial<Record<Chapter['kind'], string>> = {
+  const tones: Partial<Record<RunChapter['kind'], string>> = {
     outage: 'tone-unknown',
     slow: 'tone-unknown',
     fork: 'tone-fail',
@@ -47,7 +47,7 @@
         <span class="soft number" translate="no">{formatRunTime(from - start)}</span>
         <span>
           <b class={tones[kind]}><Text value={title} /></b>
-          <span class="number"><Text value="· {formatChapterLength(chapter)}" /></span>
+          <span class="number length"><Text value="· {formatChapterLength(chapter)}" /></span>
           <small class="soft"><Text value={detail} /></small>
         </span>
       </button>
@@ -64,6 +64,10 @@
 </ol>
 
 <style>
+  .length {
+    white-space: nowrap;
+  }
+
   .chapter {
     display: grid;
     flex: 1;

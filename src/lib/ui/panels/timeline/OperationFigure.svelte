@@ -1,9 +1,11 @@
 <script lang="ts">
+  import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import MessageFlowDiagram from '#ui/cluster/diagram/MessageFlowDiagram.svelte';
   import type { Explanation } from '#ui/cluster/timeline/explanation.ts';
-  import { overlaps } from '#ui/cluster/timeline/leader-changes.ts';
+  import { overlapsPeriod } from '#ui/cluster/timeline/leader-changes.ts';
   import type { Cause } from '#ui/cluster/timeline/operation-parts.ts';
+  import type { Span } from '#ui/cluster/timeline/spans.ts';
   import type { Wording } from '#ui/cluster/timeline/wording.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
 
@@ -30,22 +32,27 @@
       ...phases.flatMap(({ arrows }) => arrows.flatMap(({ from, to }) => [from, to])),
     ]),
   ]);
+  const holding = $derived(
+    epoch.spans.filter((span) => overlapsPeriod(span, operation.calledAt, operation.endAt)),
+  );
+
+  /** What a replica was at the end of the operation, or else what had happened to it meanwhile. */
+  function roleOf(seat: ReplicaId): string {
+    const spanOf = (kind: Span['kind']) =>
+      holding.findLast((span) => span.kind === kind && span.seats.includes(seat));
+    const down = spanOf('down');
+    if (down && down.to >= operation.endAt) return 'down';
+    const leader = holding.findLast(({ kind }) => kind === 'leader');
+    if (leader?.seats[0] === seat) return epoch.protocol.terms.roles.leader;
+    if (down) return 'restarted';
+    return spanOf('partition') ? 'cut off' : '';
+  }
+
   const lanes = $derived(
     parties.map((party) => {
       if (party === 'client') return { name: 'Client', role: '', isClient: true, isDown: false };
-      const kinds = epoch.spans
-        .filter(
-          (span) => span.seats[0] === party && overlaps(span, operation.calledAt, operation.endAt),
-        )
-        .map(({ kind }) => kind);
-      const isDown = kinds.includes('down');
-      const leads = kinds.includes('leader') ? epoch.protocol.terms.roles.leader : '';
-      return {
-        name: wording.nameOf(party),
-        role: isDown ? 'down' : leads,
-        isClient: false,
-        isDown,
-      };
+      const role = roleOf(party);
+      return { name: wording.nameOf(party), role, isClient: false, isDown: role === 'down' };
     }),
   );
   const hasSeveralEras = $derived(new Set(phases.flatMap(({ era }) => era ?? [])).size > 1);

@@ -58,15 +58,23 @@
   }
 </script>
 
-<p>One web page with the timeline, the chapters and the slowest operations. It needs no Synod.</p>
+<p>
+  <Text
+    value="One web page with the timeline, the chapters and the slowest operations. It needs no Synod."
+  />
+</p>
 <label class="checkable">
   <input type="checkbox" bind:checked={hasNames} disabled={isBusy} />
   <Text value={includeNamesLabel} />
 </label>
 <p class="small soft">
-  Without them, people are called “Replica 1” and so on, and what they typed “word 1”.
+  <Text
+    value="Without them, people are called “Replica 1” and so on, and what they typed “word 1”."
+  />
 </p>
-<button class="primary" type="button" disabled={isBusy} {onclick}>Save as HTML</button>
+<button class="primary" type="button" disabled={isBusy} {onclick}>
+  <Text value="Save as HTML" />
+</button>
 <p class="small" role="status"><Text value={status} /></p>
 {#each drawing?.figures ?? [] as figure, i (figure)}
   <PicturePage

@@ -3,7 +3,7 @@
   import { watchWidth } from '#ui/base/kit/layout/watch-width.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { timeToX, type TimeScale } from '#ui/cluster/time/time-scale.ts';
-  import type { Chapter } from '#ui/cluster/timeline/chapters.ts';
+  import type { RunChapter } from '#ui/cluster/timeline/chapters.ts';
   import { describeOperation } from '#ui/cluster/timeline/operation-text.ts';
   import type { EpochVerdict } from '#ui/cluster/timeline/timeline-check.ts';
   import {
@@ -33,7 +33,7 @@
   /** The picture of a run: who led, which faults held, how long operations waited, and a row of bars for each client. */
   interface Props {
     readonly timeline: Timeline;
-    readonly chapters: readonly Chapter[];
+    readonly chapters: readonly RunChapter[];
     readonly rows: readonly ClientRow[];
     readonly wording: Wording;
     /** The part of the run that is drawn. */

@@ -155,7 +155,9 @@
     </div>
     {#if recorder.lacksOperations}
       <p class="small soft">
-        An older Synod has recorded this run. It kept at most the commands that one person typed.
+        <Text
+          value="An older Synod has recorded this run. It kept at most the commands that one person typed."
+        />
       </p>
     {:else if rows.length === 0}
       <p class="small soft">No client has sent a command.</p>

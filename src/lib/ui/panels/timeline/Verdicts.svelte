@@ -3,7 +3,7 @@
   import Text from '#ui/base/translation/Text.svelte';
   import { formatRunTime } from '#ui/cluster/timeline/chapters.ts';
   import { describeAnswer, nameOperation } from '#ui/cluster/timeline/operation-text.ts';
-  import { describeVerdict } from '#ui/cluster/timeline/timeline-check.ts';
+  import { describeVerdict, type EpochHistory } from '#ui/cluster/timeline/timeline-check.ts';
   import { findOperation, type TimedOperation } from '#ui/cluster/timeline/timeline.ts';
   import type { Wording } from '#ui/cluster/timeline/wording.ts';
   import type { TimelineState } from './timeline-state.svelte.ts';
@@ -28,19 +28,24 @@
     violation: { icon: 'broken', tone: 'fail' },
     unknown: { icon: 'unknown', tone: 'unknown' },
   } as const;
+
+  /** A room goes on after the check, and so does a saved run that is still being read. */
+  function scopeOf({ number, epoch, until }: EpochHistory): string {
+    const now = timeline.epochs.findLast(({ observed }) => observed.key === epoch.observed.key);
+    const end = Math.min(isLive ? until : Infinity, epoch.to);
+    const upTo = end < (now?.to ?? end) ? `, up to ${formatRunTime(end - timeline.from)}` : '';
+    return `Cluster ${number}${upTo}`;
+  }
 </script>
 
 <section class="stack tight" aria-label="What clients saw">
   <h3>What clients saw</h3>
   <div class="stack tight" role="status">
     {#each verdicts as verdict (verdict.history.epoch.observed.key)}
-      {const { epoch, until } = $derived(verdict.history)}
+      {const { epoch } = $derived(verdict.history)}
       {const { title, notes } = $derived(describeVerdict(verdict, timeline, wording))}
       {const { icon, tone } = $derived(looks[verdict.verdict])}
-      {const scope = $derived(
-        `Cluster ${verdict.history.number}` +
-          (isLive && until < Infinity ? `, up to ${formatRunTime(until - timeline.from)}` : ''),
-      )}
+      {const scope = $derived(scopeOf(verdict.history))}
       <div class="verdict wash-{tone}">
         <Icon name={icon} size={18} />
         <p>

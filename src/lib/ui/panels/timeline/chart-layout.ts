@@ -4,8 +4,12 @@ import { eraColour } from '#ui/base/kit/graphics/colours.ts';
 import { formatLatency } from '#ui/base/kit/text/durations.ts';
 import { leadershipOf } from '#ui/cluster/headline/claims.ts';
 import { timeToX, type TimeScale } from '#ui/cluster/time/time-scale.ts';
-import { formatChapterLength, formatRunTime, type Chapter } from '#ui/cluster/timeline/chapters.ts';
-import { overlaps } from '#ui/cluster/timeline/leader-changes.ts';
+import {
+  formatChapterLength,
+  formatRunTime,
+  type RunChapter,
+} from '#ui/cluster/timeline/chapters.ts';
+import { overlapsPeriod } from '#ui/cluster/timeline/leader-changes.ts';
 import { describeSpan, faultsIn } from '#ui/cluster/timeline/span-text.ts';
 import {
   durationOf,
@@ -126,21 +130,27 @@ function stacked(
 }
 
 export function leaderBandsOf({ epochs }: Timeline, scale: TimeScale, wording: Wording): Band[] {
-  const bands = epochs.flatMap(({ protocol, spans, from, to }) => {
+  const bands = epochs.flatMap(({ protocol, spans, changes, slowMs, from, to }) => {
     const leadership = leadershipOf(protocol);
     if (leadership !== 'stable') {
       const text = `${protocol.title}: ${leadership === 'none' ? 'no leader' : 'the lead goes round'}`;
       return [{ from, to, text, background: 'var(--term-none)' }];
     }
     const leaders = spans.filter(({ kind }) => kind === 'leader');
-    return leaders.map((span) => ({
+    const known = leaders.map((span) => ({
       from: span.from,
       to: Math.min(span.to, to),
       text: `${describeSpan(span, wording)}, ${protocol.terms.era} ${span.era}`,
       background: eraColour(span.era ?? null, protocol.terms.firstEra),
     }));
+    const unseen = changes.flatMap(({ at, before, leader }) => {
+      const band = { from: Math.max(at, before?.to ?? at), to: leader?.from ?? to };
+      const text = 'Out of this screen’s sight';
+      return band.to - band.from > slowMs ? { ...band, text, background: 'var(--term-none)' } : [];
+    });
+    return [...known, ...unseen];
   });
-  const seen = bands.filter((band) => overlaps(band, scale.from, scale.to));
+  const seen = bands.filter((band) => overlapsPeriod(band, scale.from, scale.to));
   const placed = seen.map((band) => ({ ...band, ...extentOf(scale, band.from, band.to), line: 0 }));
   return [...new Map(placed.map((band) => [Math.round(band.left), band])).values()];
 }
@@ -162,9 +172,9 @@ export function faultBandsOf({ epochs }: Timeline, scale: TimeScale, wording: Wo
   return roomy.length === bands.length ? roomy : stacked(bands, ({ width }) => width);
 }
 
-export function outageBandsOf(chapters: readonly Chapter[], scale: TimeScale): Band[] {
+export function outageBandsOf(chapters: readonly RunChapter[], scale: TimeScale): Band[] {
   const outages = chapters.filter(
-    (one) => one.kind === 'outage' && overlaps(one, scale.from, scale.to),
+    (one) => one.kind === 'outage' && overlapsPeriod(one, scale.from, scale.to),
   );
   const bands = outages.map((one) => ({
     ...extentOf(scale, one.from, one.to),

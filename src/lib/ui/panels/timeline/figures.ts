@@ -1,7 +1,7 @@
 /** The drawings of a timeline that people take away, each with its caption. */
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
-import { chaptersOf, formatChapterLength, type Chapter } from '#ui/cluster/timeline/chapters.ts';
+import { chaptersOf, formatChapterLength, type RunChapter } from '#ui/cluster/timeline/chapters.ts';
 import { explanationOf, type Explanation } from '#ui/cluster/timeline/explanation.ts';
 import {
   shownOperationsOf,
@@ -16,7 +16,7 @@ export interface Figure {
   /** The width of its page, in px. */
   readonly width: number;
   readonly timeline: Timeline;
-  readonly chapters: readonly Chapter[];
+  readonly chapters: readonly RunChapter[];
   /** `null` for the drawing of the whole timeline. */
   readonly explanation: Explanation | null;
 }
@@ -41,7 +41,7 @@ export function figureOf(
   const [longest] = outages.sort((a, b) => b.to - b.from - (a.to - a.from));
   const count = pluralize(shownOperationsOf(timeline).length, 'operation');
   const outage = longest
-    ? ` An outage took ${formatChapterLength(longest)}: ${longest.detail}.`
+    ? ` ${outages.length > 1 ? 'The longest' : 'An'} outage took ${formatChapterLength(longest)}: ${longest.detail}.`
     : '';
   const caption = {
     title: 'What happened',

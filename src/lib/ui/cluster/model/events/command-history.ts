@@ -2,7 +2,7 @@
 import type { Result, ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import { describeCommand } from '#protocols/shared/contract/service/command-text.ts';
 import {
-  type Command,
+  type StoreCommand,
   commandSpecOf,
   isStoreError,
   storeErrors,
@@ -46,7 +46,7 @@ const costs: Readonly<Record<ServedReadMode, string>> = {
 };
 
 /** The result in words; empty for a plain acknowledgement. */
-export function outcomeOf(command: Command | ClientCommand, result: Result): string {
+export function outcomeOf(command: Pick<StoreCommand, 'op'>, result: Result): string {
   return result.ok
     ? commandSpecOf(command.op).successText(result.value)
     : describeCommandError(result);

@@ -101,6 +101,19 @@ test('a leader that is cut off sees the short outage of the others, and its own 
     }
   }));
 
+test('a tab that falls silent is named as the cause, although it is noticed after the outage', () =>
+  inOrderedRoom({ protocol: 'hotstuff' }, async (room, [, ben, cleo]) => {
+    await storeValue(room, cleo, 'tea', 'green');
+    await room.pass(2_000);
+    ben.setNetwork('silent');
+    await storeValue(room, cleo, 'tea', 'black');
+    await room.pass(15_000);
+    const { chapters } = await openTimeline(room, cleo);
+    expect(chapters.find(({ kind }) => kind === 'outage')?.text).toContain(
+      'Ben’s tab is closed or silent',
+    );
+  }));
+
 test('after a reload, a screen explains an earlier outage as before', () =>
   inOrderedRoom({ protocol: 'pbft' }, async (room, [ana, , cleo]) => {
     await press(room, ana, 'Crash');

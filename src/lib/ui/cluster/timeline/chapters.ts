@@ -5,6 +5,7 @@ import { formatLatency } from '#ui/base/kit/text/durations.ts';
 import { capitalized } from '#ui/base/kit/text/names.ts';
 import { overlapsPeriod, type TimedLeaderChange } from './leader-changes.ts';
 import { changeNameOf, strands } from './operation-parts.ts';
+import { clockSlackMs } from './operation-steps.ts';
 import { describeFaults, describeSpan, faultsIn, lastingMsMin } from './span-text.ts';
 import type { Span } from './spans.ts';
 import { durationOf, type TimedOperation, type Timeline, type TimelineEpoch } from './timeline.ts';
@@ -158,16 +159,14 @@ function outagesOf(epoch: TimelineEpoch): Outage[] {
   return outages;
 }
 
-/** A tab counts as silent at the latest so long after its last word, in ms. */
-const noticedMsMax = 10_000;
-
-/** The faults during an outage. Those of its leader come first, also if they were noticed only afterwards. */
+/** The faults during an outage, those of its leader first. A tab counts from its last word, if it fell silent then. */
 function causesOf(epoch: TimelineEpoch, from: number, to: number, leader: Span | null): Span[] {
   const isOfLeader = ({ seats }: Span): boolean => seats.some((id) => id === leader?.seats[0]);
-  const during = faultsIn(epoch, from, to);
-  const late = faultsIn(epoch, to, to + noticedMsMax).filter(({ kind }) => kind === 'away');
-  const ofLeader = (during.some(isOfLeader) ? during : late).filter(isOfLeader);
-  return [...new Set([...ofLeader, ...during])];
+  const silent = faultsIn(epoch, to, Infinity).filter(
+    ({ kind, heardAt }) => kind === 'away' && heardAt !== null && heardAt <= from + clockSlackMs,
+  );
+  const all = [...faultsIn(epoch, from, to), ...silent];
+  return [...new Set([...all.filter(isOfLeader), ...all])];
 }
 
 const separateOutagesMax = 3;

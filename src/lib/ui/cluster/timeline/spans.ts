@@ -46,6 +46,8 @@ export interface Fact {
 
 export interface Span extends Fact {
   readonly from: number;
+  /** The last word of its first seat before it began. A silent tab is noticed only some seconds later. */
+  readonly heardAt: number | null;
   /** `Infinity` while it holds, and if it has held until its epoch ended. */
   to: number;
 }

@@ -134,8 +134,10 @@ export class ObservedEpoch {
     const open = new Map<string, Span>();
     for (const fact of factsOf(this.cluster, now)) {
       const key = JSON.stringify(fact);
-      const span = this.#open.get(key) ?? { ...fact, from: now, to: Infinity };
-      if (!this.#open.delete(key)) append(this.#spans, fact.seats[0] ?? ('' as ReplicaId), span);
+      const seat = fact.seats[0] ?? ('' as ReplicaId);
+      const { heardAt } = seatIn(this.cluster, seat);
+      const span = this.#open.get(key) ?? { ...fact, heardAt, from: now, to: Infinity };
+      if (!this.#open.delete(key)) append(this.#spans, seat, span);
       open.set(key, span);
     }
     for (const span of this.#open.values()) span.to = now;

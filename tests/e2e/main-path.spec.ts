@@ -76,7 +76,7 @@ for (const { protocol, profile, leaderOf } of [
       for (const { page } of isFullSize && protocol !== 'hotstuff' ? rest.slice(0, 2) : []) {
         await openTimeline(page);
         await expect(chaptersOn(page)).toContainText(
-          new RegExp(`Outage.*${crashed.name}. has crashed`, 's'),
+          new RegExp(`Outage.*${crashed.name} has crashed`, 's'),
         );
         await press(page.getByRole('button', { name: during }));
         await expect(operationOn(page)).toContainText('commit');

@@ -229,7 +229,8 @@ message.block.batch = [];
 message.statement.body.block = digestOf(message.block);
 return [message];`);
   const trial = { ...defaultLieTrialCluster('hotstuff', [1, 2]), ticks: 5_000, source };
-  const { outcome } = await runLieTrial(trial, sandbox);
+  // The worker posts all of it to the page.
+  const { outcome } = structuredClone(await runLieTrial(trial, sandbox));
   expect(outcome).toMatchObject({ failure: null, refused: 0 });
   expect(outcome.convictions).toMatchObject([{ text: expect.stringContaining('two proposals') }]);
 });

@@ -82,6 +82,8 @@ export async function runLieTrial(
   });
   const moments = momentsOf(timeline);
   const tooBusy = `The run ends after ${Math.floor(timeline.now / 1_000)} s: it has too many messages.`;
+  // A recorder cannot leave the worker, and a trial offers no timeline.
+  const { timeline: _recorder, ...run } = timeline.run;
   return {
     outcome: {
       failure,
@@ -96,7 +98,7 @@ export async function runLieTrial(
       ...eventsOf(timeline, moments),
     },
     messages: log.types,
-    run: { ...timeline.run, moments },
+    run: { ...run, moments },
   };
 }
 

@@ -113,6 +113,9 @@ test('[PB1, E1] a change to PBFT keeps the data, and its lying primary is convic
   const proposals = caught.getByRole('listitem').filter({ hasText: 'A proposal for' });
   await press(proposals.getByRole('button', { name: 'Digests and signatures' }));
   await expect(caught.getByText(/^PRE-PREPARE: /)).toHaveCount(2);
+  await openTimeline(page);
+  await expect(chaptersOn(page)).toContainText(/Cluster 2: PBFT.*Ana is convicted/s);
+  await closeTimeline(page);
   await press(buttonNamed(page, 'Branches'));
   await press(page.getByRole('button', { name: /Cluster 1: Raft/ }));
   await expect.poll(() => ringNodes(page)).toHaveLength(5);

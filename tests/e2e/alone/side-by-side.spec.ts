@@ -26,7 +26,9 @@ test('four protocols play one script, and a figure opens its run', async ({ page
   await page.goto('/#/compare/last-car/3/noconsensus');
   await press(page.getByRole('link', { name: 'Not all' }));
   const witness = page.getByRole('list', { name: 'Operations that no order explains' });
-  await expect(witness).toContainText(/sold to Ana.*swapped.*sold to Eva.*swapped/s, { timeout: 60_000 });
+  await expect(witness).toContainText(/sold to Ana.*swapped.*sold to Eva.*swapped/s, {
+    timeout: 60_000,
+  });
   await expect(page.getByRole('alert', { name: 'A problem' })).toBeHidden();
 });
 

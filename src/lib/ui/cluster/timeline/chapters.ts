@@ -57,8 +57,8 @@ export const formatChapterLength = ({ from, to, isOpen }: RunChapter): string =>
   formatLatency(Math.max(0, to - from)) + (isOpen ? ' so far' : '');
 
 function beginningOf(epoch: TimelineEpoch, all: readonly TimelineEpoch[]): Draft {
-  const { observed, protocol, from } = epoch;
-  const { epoch: number, roster } = observed.cluster.genesis;
+  const { observed, number, protocol, from } = epoch;
+  const { roster } = observed.cluster.genesis;
   const to = all.findLast((one) => one.observed.key === observed.key)?.to ?? from;
   const title = `Cluster ${number}: ${protocol.title}`;
   return { kind: 'epoch', from, to, title, detail: pluralize(roster.length, 'replica') };

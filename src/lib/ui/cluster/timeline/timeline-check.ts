@@ -68,7 +68,7 @@ export function historiesOf(
     const isRunning = epoch === timeline.epochs.at(-1) && askedAt >= epoch.from;
     const until = isRunning ? askedAt - roundingMs : Infinity;
     const history = judgedHistoryOf(operations, {
-      number: genesis.epoch,
+      number: epoch.number,
       until,
       beginsEmpty: !genesis.carried && !isContinued,
       judgesLocalReads: judgesLocalReads || Boolean(epoch.protocol.isUnordered),

@@ -206,6 +206,8 @@ export class TimelineRecorder {
   epochs: readonly ObservedEpoch[] = [];
   /** Whether some epoch is from a Synod whose clients did not report their operations. */
   lacksOperations = false;
+  /** Each simulated cluster has a time of its own, and so a recorder. So many clusters came before this one. */
+  earlierClusters = 0;
 
   constructor(source: TimelineSource, operations = new OperationStore()) {
     this.source = source;

@@ -25,6 +25,8 @@ export interface TimedOperation extends Operation {
 
 export interface TimelineEpoch {
   readonly observed: ObservedEpoch;
+  /** The number by which screens call its cluster. */
+  readonly number: number;
   readonly protocol: AnyOutline;
   readonly from: number;
   readonly to: number;
@@ -70,7 +72,9 @@ export function timelineOf(recorder: TimelineRecorder, now: number): Timeline {
     newest.get(member + epoch) !== id;
   const epochs = [...byEpoch].map(([observed, operations]) => {
     const spans = spansOf(observed, partsOf.get(observed.key) ?? []);
+    const number = recorder.earlierClusters + observed.cluster.genesis.epoch;
     return epochOf(observed, spans, operations, {
+      number,
       now,
       isReplaced,
       isLast: observed === all.at(-1),
@@ -88,7 +92,7 @@ function spansOf(observed: ObservedEpoch, parts: readonly ObservedEpoch[]): read
   );
 }
 
-interface Present {
+interface Present extends Pick<TimelineEpoch, 'number'> {
   readonly now: number;
   /** Whether the run ends in this epoch. What waits at that end may still get its answer. */
   readonly isLast: boolean;
@@ -99,7 +103,7 @@ function epochOf(
   observed: ObservedEpoch,
   spans: readonly Span[],
   reported: readonly Operation[],
-  { now, isLast, isReplaced }: Present,
+  { number, now, isLast, isReplaced }: Present,
 ): TimelineEpoch {
   const { from, cluster } = observed;
   const { genesis, timing, membership } = cluster;
@@ -125,7 +129,7 @@ function epochOf(
   const answers = operations.flatMap((one) => (isAnsweredByLog(one) ? one.endAt : []));
   answers.sort((a, b) => a - b);
   const protocol = protocolNamed(genesis.protocol);
-  const epoch = { observed, protocol, from, to, slowMs, spans, operations, answers };
+  const epoch = { observed, number, protocol, from, to, slowMs, spans, operations, answers };
   return { ...epoch, changes: leaderChangesOf(epoch) };
 }
 

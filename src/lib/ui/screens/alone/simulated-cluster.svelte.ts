@@ -470,6 +470,7 @@ export class SimulatedCluster {
     });
     this.branch = this.branches[number - 1] as SimulationBranch;
     this.timeline = timeline;
+    timeline.observer.timeline.earlierClusters = this.branch.epoch;
     this.timeTravel ??= new TimeTravel({
       run: () => this.timeline.run,
       broadcast: null,

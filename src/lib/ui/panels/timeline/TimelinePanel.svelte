@@ -4,6 +4,7 @@
   import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { media } from '#ui/base/kit/styles/media.ts';
+  import GuideLink from '#ui/base/site/GuideLink.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { explainPendingCommand } from '#ui/cluster/model/explanations.ts';
   import { getTextFilter } from '#ui/cluster/model/untrusted/text-filter-context.ts';
@@ -218,6 +219,7 @@
     {#if rows.length > 0}
       <Verdicts {view} {wording} isLive={timeTravel.isOpen} onChoose={choose} />
     {/if}
+    <GuideLink to="timeline" title="What happened" />
   </div>
 </div>
 

@@ -20,7 +20,7 @@ import {
   simulatedPicture,
 } from '#ui/screens/alone/simulated-picture.ts';
 import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
-import type { HistoryMoment } from '#ui/cluster/time/stage-history.ts';
+import type { HistoryMoment, StageHistory } from '#ui/cluster/time/stage-history.ts';
 import { StatementLog } from './statement-log.ts';
 import type {
   LieEvent,
@@ -82,8 +82,6 @@ export async function runLieTrial(
   });
   const moments = momentsOf(timeline);
   const tooBusy = `The run ends after ${Math.floor(timeline.now / 1_000)} s: it has too many messages.`;
-  // A recorder cannot leave the worker, and a trial offers no timeline.
-  const { timeline: _recorder, ...run } = timeline.run;
   return {
     outcome: {
       failure,
@@ -98,7 +96,7 @@ export async function runLieTrial(
       ...eventsOf(timeline, moments),
     },
     messages: log.types,
-    run: { ...run, moments },
+    run: { ...withoutRecorder(timeline.run), moments },
   };
 }
 
@@ -163,6 +161,9 @@ function play(
   timeline.observer.judge();
   return Math.max(0, ...[...decisions.values()].map(({ size }) => size));
 }
+
+/** A recorder cannot leave the worker, and a trial offers no timeline. */
+const withoutRecorder = ({ timeline: _timeline, ...run }: StageHistory): StageHistory => run;
 
 function momentsOf(timeline: SimulationTimeline): HistoryMoment[] {
   const { genesis, observer, frames } = timeline;

@@ -28,6 +28,8 @@ import {
 import { expectNodeStatus, readRoomView } from '../helpers/screen.ts';
 import { builtVersion } from '../helpers/upgrade.ts';
 import { pressInSlideMenu } from '../helpers/slide-foot.ts';
+import { closeTimeline, openTimeline, operationOn } from '../helpers/timeline.ts';
+import { nonEmpty } from '../../setup/present.ts';
 
 const sheetOf = (page: Page): Locator => page.getByRole('dialog', { name: 'People' });
 const buttonIn = (page: Page, name: string): Locator =>
@@ -44,7 +46,7 @@ async function expectNoTrace(page: Page, word: string): Promise<void> {
   await expect.poll(() => page.evaluate(find, `${word}|\ufdd0`)).toBeNull();
 }
 
-/** The same with each tab of the inspector open, at the last commit, and in all pictures of the past. */
+/** The same with each tab of the inspector open, at the last commit, in all pictures of the past, and on the timeline. */
 async function expectNoTraceAnywhere(page: Page, word: string): Promise<void> {
   await expectNoTrace(page, word);
   for (const tab of ['Events', 'Steps', 'Replica', 'Lies', 'Measured', 'Log'] as const) {
@@ -55,9 +57,20 @@ async function expectNoTraceAnywhere(page: Page, word: string): Promise<void> {
   const moment = events.findLast(({ tone }) => tone === 'commit')?.moment ?? 0;
   await page.evaluate((to) => synod.screen?.timeTravel.show(to), moment);
   await expectNoTrace(page, word);
-  const past = await page.evaluate(() => JSON.stringify(synod.screen?.timeTravel.run));
+  const past = await page.evaluate(() => {
+    const { moments, events } = synod.screen.timeTravel.run;
+    return JSON.stringify([moments, events]);
+  });
   expect(past).not.toMatch(new RegExp(word));
   await page.evaluate(() => synod.screen?.timeTravel.live());
+  // The timeline keeps tags, and filters them when it draws.
+  await openTimeline(page);
+  for (const row of nonEmpty(await page.getByRole('slider', { name: /^Operations of/ }).all())) {
+    await row.press('End');
+    await expect(operationOn(page)).toBeVisible();
+    await expectNoTrace(page, word);
+  }
+  await closeTimeline(page);
 }
 
 test(

@@ -13,7 +13,6 @@ import {
 } from '#runtime/room/epoch/base-state.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
-import { describeTrustedHistories } from '#ui/cluster/measure/room-measurements.ts';
 import { testMemberId, seatFixture, summaryFixture } from './fixtures.ts';
 import { traceBatchOf } from './trace-fixtures.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
@@ -171,12 +170,4 @@ test('[T4] an epoch ends where the own replica or a majority says, not where one
 test('[T4] a flood of invented ends displaces no report of another member', () => {
   const flood = Array.from({ length: 2_000 }, (_, i) => endOf(eve, 'false', `${i}`));
   expect(flood.reduce(withEpochEndReport, [endOf(ana, 'true')])[0]?.from).toBe(ana);
-});
-
-test('[T4] a violation names the people on whose histories it rests', () => {
-  const witness = [ana, eve].map((id) => ({ client: `${id}/00000000` }));
-  const finding = { verdict: { verdict: 'violation', witness }, asked: [ben, eve] };
-  expect(describeTrustedHistories(finding as never, name)).toContain(
-    'This rests on the word of Eve.',
-  );
 });

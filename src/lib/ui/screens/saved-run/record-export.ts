@@ -13,24 +13,8 @@ import {
   type UntrustedTextFilter,
 } from '#ui/cluster/model/untrusted/text-filter.ts';
 import { HiddenTexts, shownNameOf, signsHiddenName } from './hidden-texts.ts';
+import { LateArrival } from './late-arrival.ts';
 import { RecordAnonymizer } from './record-anonymizer.ts';
-
-/** Whether a tab has come late, judged by its first epoch and the first steps of that epoch's seats. */
-class LateArrival {
-  isLate = false;
-  /** `null` once the first steps have come. A latecomer's own replica is no seat, and knows no commit yet. */
-  #seats: readonly MemberId[] | null = [];
-
-  add(event: ClusterEvent): void {
-    if (this.#seats && event.type === 'epoch') {
-      this.#seats = event.genesis.roster.map(({ id }) => id);
-      this.isLate ||= event.genesis.epoch > 1;
-    } else if (event.type === 'steps' && this.#seats?.includes(event.from)) {
-      this.#seats = null;
-      this.isLate ||= Boolean(event.batch.summary?.commitIndex);
-    }
-  }
-}
 
 export class RecordExport implements ExportedRecord {
   readonly gaps: [number, number][] = [];

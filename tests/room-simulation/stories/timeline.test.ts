@@ -16,6 +16,7 @@ import {
   traceOn,
   waitForLeader,
 } from './helpers/screen.ts';
+import { stalls } from './helpers/slowness.ts';
 import {
   expectOnScreens,
   inOrderedRoom,
@@ -193,6 +194,43 @@ test('a saved run has the operations and chapters of the screen, and an anonymou
     }
   }));
 
+test('[T6] the operations of a secret role reach the others when it is revealed', () =>
+  inRoom(async (room, [ana, ben]) => {
+    sessionOf(ben).setSecret(true);
+    await storeValue(room, ben, 'tea', 'green');
+    await room.pass(2_000);
+    expect((await openTimeline(room, ana)).operations).toEqual([]);
+    sessionOf(ben).setSecret(false);
+    const { operations } = await openTimeline(room, ana);
+    expect(commandsIn(operations)).toEqual(['Ben: “put tea = green”']);
+  }));
+
+test('a tab that stalls, and timeouts that the room has stretched, are among the faults', () =>
+  inRoom(
+    async (room, [ana, ben]) => {
+      await waitForLeader(room, room.people);
+      const end = stalls(2_000)(room, [ben]);
+      await room.pass(15_000);
+      end();
+      const [{ spans }] = present(ana.screen).cluster.timeline.epochs;
+      expect(spans).toContainEqual(
+        expect.objectContaining({ kind: 'stall', seats: [ben.memberId] }),
+      );
+      expect(spans).toContainEqual(expect.objectContaining({ kind: 'stretch' }));
+    },
+    { pace: 'automatic' },
+  ));
+
+test('a refused write is marked as refused', () =>
+  inRoom(async (room, [ana, ben]) => {
+    for (let i = 0; i < 11; i++) {
+      sendCommand(ben, `append long = ${'x'.repeat(1_500)}`);
+      await room.pass(500);
+    }
+    const { operations } = await openTimeline(room, ana);
+    expect([operations[0].state, operations.at(-1).state]).toEqual(['done', 'refused']);
+  }));
+
 describe('a guest’s word', () => {
   test('[T4] about the client of another member is refused', () =>
     inRoom(async (room, [ana, ben, cleo]) => {
@@ -250,8 +288,32 @@ describe('a guest’s word', () => {
       void room.facilitatorActions.hide(fingerprints, true);
       await expectOnScreens(room, [ana, ben], shows('RUDEVALUE'), false);
       await expectOnScreens(room, [ana, ben], shows('RUDEKEY'), true);
-      void room.facilitatorActions.remove(sessionOf(cleo).id);
+      const { id } = sessionOf(cleo);
+      expect(gunzipText((await saveRun(room, ana)).file)).toContain(
+        `"type":"operations","from":"${id}"`,
+      );
+      void room.facilitatorActions.remove(id);
       await expectOnScreens(room, [ana, ben], (viewer) => traceOn(viewer, 'RUDE|Cleo'), null);
-      expect(gunzipText((await saveRun(room, ana)).file)).not.toContain('RUDE');
+      const saved = gunzipText((await saveRun(room, ana)).file);
+      expect(saved).not.toContain('RUDE');
+      expect(saved).not.toContain(`"type":"operations","from":"${id}"`);
+    }));
+
+  test('[T5] within the rate does not push the run out of the record', () =>
+    inRoom(async (room, [ana, ben, cleo]) => {
+      for (let number = 0; number < 400; number++) {
+        const operations = [forgedRead(cleo, 'x'.repeat(16_000), number)];
+        forgeReport(cleo, { total: number + 1, operations });
+        await room.pass(50);
+      }
+      await storeValue(room, ben, 'tea', 'green');
+      await room.pass(1_000);
+      const reports = gunzipText((await saveRun(room, ana)).file)
+        .split('\n')
+        .filter((line) => line.includes('"type":"operations"'))
+        .join();
+      expect(reports).toContain('green');
+      expect(reports.length).toBeGreaterThan(1_000_000);
+      expect(reports.length).toBeLessThan(2_300_000);
     }));
 });

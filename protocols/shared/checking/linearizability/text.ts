@@ -55,7 +55,7 @@ function formatViolation({ key }: ViolationWitness): string {
 }
 
 /** An operation of a witness as text. */
-export interface WitnessRow extends Pick<HistoryOperation, 'client' | 'calledAt' | 'answeredAt'> {
+interface WitnessRow extends Pick<HistoryOperation, 'client' | 'calledAt' | 'answeredAt'> {
   /** The command as text, such as `put "1"`. */
   readonly command: string;
   /** The answer as text, such as `done`, `no answer`, or the value that was read. */

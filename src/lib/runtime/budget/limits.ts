@@ -102,6 +102,8 @@ export const inputBudgets = {
     pieceBytes: 65_536,
     /** New events reach the disk within this time. A tab that dies without warning loses them. */
     flushMs: 15_000,
+    /** What one member's reports of operations may add to it, in characters: at once, and then in a second (T5). */
+    operations: { burst: 2_000_000, perSecond: 4_000 },
     /** The length of a file's record after decompression. */
     charactersMax: 1_073_741_824,
     /** The length of one text in an event, such as a value of the store. */

@@ -7,8 +7,10 @@ import { fromBase64, toBase64 } from '@exodus/bytes/base64.js';
 import { gunzipSync, strFromU8, strToU8 } from 'fflate';
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
-import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
+import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import { runWork } from '#runtime/platform/unsaved-work.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import { deletesRun, isRunKept } from '#runtime/room/recording/recording-order.ts';
@@ -97,6 +99,7 @@ export class ClusterRecord {
   readonly #stopListening: () => void;
   /** The events whose facts still hold, oldest first. */
   readonly #facts = new Map<string, ClusterEvent>();
+  readonly #operationBudgets = new MemberMap<RateLimiter>();
   /** The number of the newest piece, or -1; `null` until the disk has answered. */
   #number: number | null = null;
   #piece: Piece | null = null;
@@ -160,6 +163,7 @@ export class ClusterRecord {
     if (!this.#isOn) return;
     this.#isErased = false;
     const text = this.#textOf(event.type === 'steps' ? this.#shortened(event) : event);
+    if (event.type === 'operations' && !this.#hasRoomFor(event.from, text)) return;
     this.#pending.push(text);
     this.#pendingCharacters += text.length;
     const isDue = clock.now() - this.#flushedAt >= this.#limits.flushMs;
@@ -221,6 +225,14 @@ export class ClusterRecord {
   #setDeletions(deletions: number): void {
     if (deletions !== this.#deletions) void this.#storedDeletions.save(deletions);
     this.#deletions = deletions;
+  }
+
+  /** Any guest may report operations, and must not push the run out of the ring. Their numbers show what is left out. */
+  #hasRoomFor(member: MemberId, report: string): boolean {
+    const { burst, perSecond } = inputBudgets.record.operations;
+    const msOf = (characters: number): number => (1_000 * characters) / perSecond;
+    const budget = this.#operationBudgets.getOrCreate(member, () => new RateLimiter(msOf(burst)));
+    return budget.trySpend(msOf(report.length), this.#session.clock.now());
   }
 
   /** The next events begin a piece after a gap. */

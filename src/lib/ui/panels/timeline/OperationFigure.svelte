@@ -36,13 +36,18 @@
     epoch.spans.filter((span) => overlapsPeriod(span, operation.calledAt, operation.endAt)),
   );
 
+  /** A screen may learn of a new leader only after that leader has answered. */
+  const leader = $derived(
+    epoch.changes.findLast(({ at }) => at > operation.calledAt && at <= operation.endAt)?.leader ??
+      holding.findLast(({ kind }) => kind === 'leader'),
+  );
+
   /** What a replica was at the end of the operation, or else what had happened to it meanwhile. */
   function roleOf(seat: ReplicaId): string {
     const spanOf = (kind: Span['kind']) =>
       holding.findLast((span) => span.kind === kind && span.seats.includes(seat));
     const down = spanOf('down');
     if (down && down.to >= operation.endAt) return 'down';
-    const leader = holding.findLast(({ kind }) => kind === 'leader');
     if (leader?.seats[0] === seat) return epoch.protocol.terms.roles.leader;
     if (down) return 'restarted';
     return spanOf('partition') ? 'cut off' : '';

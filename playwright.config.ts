@@ -30,7 +30,7 @@ const devProject = {
 
 const builtServer = {
   name: 'built',
-  command: `node --import @oxc-node/core/register signaling/main.ts --port ${builtPort}`,
+  command: `node signaling/main.ts --port ${builtPort}`,
   url: `http://localhost:${builtPort}/health`,
   gracefulShutdown: { signal: 'SIGTERM', timeout: 3_000 },
 } as const;

@@ -1,6 +1,6 @@
 import { sveltekit } from '@sveltejs/kit/vite';
 import { defaultClientConditions, defineConfig, type Plugin, type Rolldown } from 'vite';
-import svelteConfig from './src/cli/svelte-config.mjs';
+import svelteConfig from './svelte.config.mjs';
 import { computeCodeVersion } from './src/lib/runtime/replay/code-version.ts';
 import { chunkSplittingPlugin } from './src/lib/app/shell/vite-plugin.ts';
 import { lazyWorkerGroups } from './src/lib/app/shell/lazy-chunks.ts';

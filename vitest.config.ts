@@ -22,7 +22,6 @@ const inNode = {
   // Node imports the modules itself. With Vite's runner, each call of an imported function calls a getter.
   experimental: { viteModuleRunner: false, nodeLoader: false },
   execArgv: [
-    '--import=@oxc-node/core/register',
     '--import=./tests/setup/svelte-loader.mjs',
     // Adds the protocols that only tests have.
     '--conditions=synod-tests',

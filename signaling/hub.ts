@@ -122,8 +122,10 @@ export class Hub {
     heartbeat: () => this.#heartbeat(),
     forget: (room) => dropRoom(this.directory, room),
   };
+  readonly #options: HubOptions;
 
-  constructor(private readonly options: HubOptions = {}) {
+  constructor(options: HubOptions = {}) {
+    this.#options = options;
     const { platform = nodePlatform, pingEveryMs = 20_000 } = options;
     this.platform = platform;
     this.#stopHeartbeat = repeatEvery(platform, pingEveryMs, () => this.steps.heartbeat());
@@ -137,7 +139,7 @@ export class Hub {
   /** Serves an open socket until it closes. `iceServers` are the STUN servers for its tab. */
   accept(socket: WebSocket, iceServers: IceServers = []): Tab {
     const { now } = this.platform;
-    const id = `${this.options.name ?? 'hub'}.${++this.#lastId}`;
+    const id = `${this.#options.name ?? 'hub'}.${++this.#lastId}`;
     const nonce = randomBytes(16).toString('hex');
     const tab: Tab = { id, socket, nonce, room: null, receivedAt: now() };
     this.tabs.set(id, tab);
@@ -201,7 +203,7 @@ export class Hub {
   }
 
   #enterWithNewCode(tab: Tab, entry: EntryRequest): void {
-    const code = randomRoomCode(this.platform.randomBelow, this.options.firstLetters);
+    const code = randomRoomCode(this.platform.randomBelow, this.#options.firstLetters);
     this.steps.enter(tab, { ...entry, code });
   }
 
@@ -298,7 +300,7 @@ export class Hub {
   }
 
   #heartbeat(): void {
-    const { silenceMs = 150_000 } = this.options;
+    const { silenceMs = 150_000 } = this.#options;
     const now = this.platform.now();
     for (const tab of this.tabs.values()) {
       if (now - tab.receivedAt > silenceMs) this.steps.close(tab, 'silent');

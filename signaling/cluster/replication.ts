@@ -56,14 +56,18 @@ export class RoomReplication {
   readonly #requests = new Map<string, SyncRequest>();
   /** The connections whose entry waits for the bus. Each may have only one. */
   readonly #entering = new Set<ConnectionId>();
+  private readonly hub: Hub;
+  private readonly local: HubSteps;
+  private readonly bus: RoomBus;
+  readonly #onBadMessage: () => void;
 
   /** @param local the hub's steps for this process alone */
-  constructor(
-    private readonly hub: Hub,
-    private readonly local: HubSteps,
-    private readonly bus: RoomBus,
-    private readonly onBadMessage: () => void,
-  ) {}
+  constructor(hub: Hub, local: HubSteps, bus: RoomBus, onBadMessage: () => void) {
+    this.hub = hub;
+    this.local = local;
+    this.bus = bus;
+    this.#onBadMessage = onBadMessage;
+  }
 
   /** Fetches the rooms with the entry's code from the other processes, and then lets the hub go on. */
   enter(tab: Tab, entry: EntryRequest): void {
@@ -151,7 +155,7 @@ export class RoomReplication {
   }
 
   #receive(code: string, message: RoomBusMessage | null): void {
-    if (!message) return this.onBadMessage();
+    if (!message) return this.#onBadMessage();
     const request = this.#requests.get(code);
     if (request) this.#receiveWhileSyncing(code, request, message);
     else this.#handle(code, message);

@@ -67,15 +67,16 @@ export class ServerBudgets {
   readonly #queues = new Map<string, Budget>();
   readonly #rooms = new Map<string, RoomBudget>();
   readonly #members = new Map<string, MemberBudget>();
+  readonly now: () => number;
+  readonly waits: Counter<'budget'>;
 
   /**
    * @param now monotonic, in ms
    * @param waits counts how often a socket had to wait, by the budget that was empty
    */
-  constructor(
-    readonly now: () => number,
-    readonly waits: Counter<'budget'>,
-  ) {
+  constructor(now: () => number, waits: Counter<'budget'>) {
+    this.now = now;
+    this.waits = waits;
     this.server = createTokenBucket(signalingRates.bytesOfServer, now());
   }
 
@@ -154,11 +155,12 @@ export class SocketMeter {
   #debtMs = 0;
   #hallDebtMs = 0;
   #shareDebtMs = 0;
+  readonly #budgets: ServerBudgets;
+  readonly address: string;
 
-  constructor(
-    private readonly budgets: ServerBudgets,
-    readonly address: string,
-  ) {
+  constructor(budgets: ServerBudgets, address: string) {
+    this.#budgets = budgets;
+    this.address = address;
     this.queue = address;
     this.#addressBudget = budgets.queueBudget(address, signalingRates.bytesPerAddress);
     this.#memberBudget = budgets.createMemberBudget();
@@ -167,8 +169,8 @@ export class SocketMeter {
   }
 
   charge(bytes: number): void {
-    const { server, waits } = this.budgets;
-    const now = this.budgets.now();
+    const { server, waits } = this.#budgets;
+    const now = this.#budgets.now();
     this.charged += bytes;
     this.#debtMs = spendWithDebt(
       this.#memberBudget.bytes,
@@ -197,7 +199,7 @@ export class SocketMeter {
     spendWithDebt(
       this.#memberBudget.bytes,
       signalingRates.bytesPerMember,
-      this.budgets.now(),
+      this.#budgets.now(),
       -(bytes + workCostsInBytes.frame),
     );
   }
@@ -208,8 +210,8 @@ export class SocketMeter {
    * room behind the same NAT cannot block this room's broadcasts.
    */
   chargeBroadcast(bytes: number, guests: number): boolean {
-    const { server, waits } = this.budgets;
-    const now = this.budgets.now();
+    const { server, waits } = this.#budgets;
+    const now = this.#budgets.now();
     const toHall = this.#roomBudget?.toHall;
     if (!toHall || spendWithDebt(toHall, signalingRates.bytesToEachGuest, now, 0) > hallDebtMsMax)
       return false;
@@ -241,7 +243,7 @@ export class SocketMeter {
     return spendTokens(
       this.#memberBudget.messages,
       signalingRates.messagesPerMember,
-      this.budgets.now(),
+      this.#budgets.now(),
       cost,
     );
   }
@@ -251,7 +253,7 @@ export class SocketMeter {
     return spendTokens(
       this.#memberBudget.frames,
       signalingRates.framesPerGuest,
-      this.budgets.now(),
+      this.#budgets.now(),
     );
   }
 
@@ -264,9 +266,9 @@ export class SocketMeter {
     this.#countSocket(-1);
     this.#guestsServed = guestsServed;
     this.queue = this.address;
-    this.#addressBudget = this.budgets.queueBudget(this.queue, signalingRates.bytesPerAddress);
-    this.#roomBudget = this.budgets.roomBudget(room);
-    this.#memberBudget = this.budgets.memberBudget(room, member);
+    this.#addressBudget = this.#budgets.queueBudget(this.queue, signalingRates.bytesPerAddress);
+    this.#roomBudget = this.#budgets.roomBudget(room);
+    this.#memberBudget = this.#budgets.memberBudget(room, member);
     this.#countSocket(1);
   }
 
@@ -275,12 +277,12 @@ export class SocketMeter {
     this.#countSocket(-1);
     this.#guestsServed = noGuests;
     this.queue = `${this.address} hall`;
-    this.#addressBudget = this.budgets.queueBudget(
+    this.#addressBudget = this.#budgets.queueBudget(
       this.queue,
       signalingRates.bytesOfGuestsPerAddress,
     );
     this.#roomBudget = null;
-    this.#memberBudget = this.budgets.memberBudget(room, guest);
+    this.#memberBudget = this.#budgets.memberBudget(room, guest);
     this.#countSocket(1);
   }
 

@@ -39,13 +39,19 @@ export class ConnectedClient {
   #badMessages = 0;
   #dropped = 0;
   #sentTooFastAt = -Infinity;
+  readonly tab: Tab;
+  readonly meter: SocketMeter;
+  readonly outbox: SocketOutbox;
 
   constructor(
     { hub, counters }: { hub: Hub; counters: ServerCounters },
-    readonly tab: Tab,
-    readonly meter: SocketMeter,
-    readonly outbox: SocketOutbox,
+    tab: Tab,
+    meter: SocketMeter,
+    outbox: SocketOutbox,
   ) {
+    this.tab = tab;
+    this.meter = meter;
+    this.outbox = outbox;
     this.#hub = hub;
     this.#counters = counters;
     this.address = meter.address;

@@ -11,16 +11,18 @@ export class HallUpdateBatcher {
   readonly #changes = new Map<string, PresentMember | null>();
   /** Cancels the timer; `null` while no change waits. */
   #cancel: (() => void) | null = null;
+  readonly #platform: Pick<ServerPlatform, 'after'>;
+  readonly #send: (message: MessageToTab) => void;
 
-  constructor(
-    private readonly platform: Pick<ServerPlatform, 'after'>,
-    private readonly send: (message: MessageToTab) => void,
-  ) {}
+  constructor(platform: Pick<ServerPlatform, 'after'>, send: (message: MessageToTab) => void) {
+    this.#platform = platform;
+    this.#send = send;
+  }
 
   add({ came, left }: PresenceChanges<PresentMember>): void {
     for (const id of left) this.#changes.set(id, null);
     for (const guest of came) this.#changes.set(guest.id, guest);
-    this.#cancel ??= this.platform.after(collectMs, () => this.flush());
+    this.#cancel ??= this.#platform.after(collectMs, () => this.flush());
   }
 
   /** Whether a change about this guest has not been sent yet. */
@@ -35,6 +37,7 @@ export class HallUpdateBatcher {
     const came = [...this.#changes.values()].filter((guest) => guest !== null);
     const left = [...this.#changes.keys()].filter((id) => this.#changes.get(id) === null);
     this.#changes.clear();
-    for (const batch of batchPresenceChanges({ came, left })) this.send({ type: 'hall', ...batch });
+    for (const batch of batchPresenceChanges({ came, left }))
+      this.#send({ type: 'hall', ...batch });
   }
 }

@@ -36,12 +36,12 @@ export class Limits {
   readonly #sockets: SocketSource;
   readonly #budgets: ServerBudgets;
   readonly #quota: SocketQuota<ConnectedClient>;
+  private readonly hub: Hub;
+  private readonly counters: ServerCounters;
 
-  constructor(
-    private readonly hub: Hub,
-    private readonly counters: ServerCounters,
-    options: LimitsOptions,
-  ) {
+  constructor(hub: Hub, counters: ServerCounters, options: LimitsOptions) {
+    this.hub = hub;
+    this.counters = counters;
     const { roomsMax = signalingLimits.roomsMax, waitingBytesMax = outboxBytesMax } = options;
     const { now } = hub.platform;
     this.#sockets = options.sockets ?? new SocketScheduler();

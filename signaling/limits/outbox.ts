@@ -37,16 +37,19 @@ export class SocketOutbox {
   /** The part of `#waitingBytes` that came from hall guests. */
   #hallBytes = 0;
   readonly #bySender = new Map<string, number>();
+  readonly #socket: WebSocket;
+  readonly #stream: Duplex;
+  readonly #onSent: (bytes: number) => void;
 
   /**
    * @param stream the connection under `socket`
    * @param onSent called with the size of each message that is not dropped
    */
-  constructor(
-    private readonly socket: WebSocket,
-    private readonly stream: Duplex,
-    private readonly onSent: (bytes: number) => void,
-  ) {}
+  constructor(socket: WebSocket, stream: Duplex, onSent: (bytes: number) => void) {
+    this.#socket = socket;
+    this.#stream = stream;
+    this.#onSent = onSent;
+  }
 
   get waitingBytes(): number {
     return this.#waitingBytes;
@@ -88,18 +91,18 @@ export class SocketOutbox {
   }
 
   #write(data: string | Buffer, onQueuedBytes: (bytes: number) => void): void {
-    if (this.socket.readyState !== this.socket.OPEN) return;
+    if (this.#socket.readyState !== this.#socket.OPEN) return;
     const bytes = Buffer.byteLength(data) + overheadBytes;
-    this.onSent(bytes - overheadBytes);
+    this.#onSent(bytes - overheadBytes);
     this.#waitingBytes += bytes;
     onQueuedBytes(bytes);
     // Batch all sends of this tick into one write, because the system call dominates the cost of a small frame.
-    if (this.stream.writableCorked === 0) {
-      this.stream.cork();
-      process.nextTick(() => this.stream.uncork());
+    if (this.#stream.writableCorked === 0) {
+      this.#stream.cork();
+      process.nextTick(() => this.#stream.uncork());
     }
     // The callback ignores write errors, because a failed socket also emits a close event.
-    this.socket.send(typeof data === 'string' ? data : copyFrameIfShared(data), () => {
+    this.#socket.send(typeof data === 'string' ? data : copyFrameIfShared(data), () => {
       this.#waitingBytes -= bytes;
       onQueuedBytes(-bytes);
     });

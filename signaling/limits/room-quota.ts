@@ -45,11 +45,13 @@ class RoomQuota {
   readonly #counted = new Set<string>();
   /** The rooms added since the last pruning. The entry that creates one may still wait for another process. */
   readonly #recent = new Set<string>();
+  readonly #hub: Hub;
+  readonly #roomsMax: number;
 
-  constructor(
-    private readonly hub: Hub,
-    private readonly roomsMax: number,
-  ) {}
+  constructor(hub: Hub, roomsMax: number) {
+    this.#hub = hub;
+    this.#roomsMax = roomsMax;
+  }
 
   /** Charges a room to `address`, unless some address is charged for it already. It need not be in the directory yet. */
   add(address: string, { code, founder }: RoomIdentity): void {
@@ -66,7 +68,7 @@ class RoomQuota {
   makeSpace(address: string): boolean {
     const own = this.#roomsByAddress.get(address) ?? new Map<string, RoomIdentity>();
     if (own.size >= roomsPerAddressMax && this.#dropOneOf(own)) return true;
-    if (this.hub.directory.rooms.size < this.roomsMax) return true;
+    if (this.#hub.directory.rooms.size < this.#roomsMax) return true;
     const larger = [...this.#roomsByAddress.values()].filter(({ size }) => size > own.size);
     larger.sort((a, b) => b.size - a.size);
     return [...larger, own].some((share) => this.#dropOneOf(share));
@@ -76,7 +78,7 @@ class RoomQuota {
   pruneDropped(): void {
     for (const [address, share] of this.#roomsByAddress) {
       for (const [key, identity] of share) {
-        if (!findRoom(this.hub.directory, identity) && !this.#recent.has(key))
+        if (!findRoom(this.#hub.directory, identity) && !this.#recent.has(key))
           this.#forget(share, identity);
       }
       if (share.size === 0) this.#roomsByAddress.delete(address);
@@ -86,12 +88,12 @@ class RoomQuota {
 
   #dropOneOf(share: Map<string, RoomIdentity>): boolean {
     const rooms = [...share.values()].flatMap(
-      (identity) => findRoom(this.hub.directory, identity) ?? [],
+      (identity) => findRoom(this.#hub.directory, identity) ?? [],
     );
     const room = roomToEvict(rooms);
     if (room === null) return false;
     this.#forget(share, room);
-    this.hub.steps.forget(room);
+    this.#hub.steps.forget(room);
     return true;
   }
 

@@ -41,14 +41,17 @@ export interface SocketQuotaOptions<T> {
 export class SocketQuota<T extends { readonly address: string }> {
   readonly #addresses = new Map<string, AddressSockets<T>>();
   #socketCount = 0;
+  readonly #options: SocketQuotaOptions<T>;
 
-  constructor(private readonly options: SocketQuotaOptions<T>) {}
+  constructor(options: SocketQuotaOptions<T>) {
+    this.#options = options;
+  }
 
   /** Makes space for one more socket from `address`. Returns `false` if it must be refused; the tab will retry. */
   makeSpace(address: string): boolean {
     const own = this.#addresses.get(address);
     const holders = [...(own?.holders ?? [])];
-    const outside = holders.filter((holder) => !this.options.isInRoom(holder));
+    const outside = holders.filter((holder) => !this.#options.isInRoom(holder));
     const { perAddressMax, freeShareMax, outsidePerAddressMax, allMax } = socketQuotaLimits;
     const allowed = Math.min(perAddressMax, freeShareMax * (allMax - this.#socketCount));
     if (holders.length < allowed && outside.length < outsidePerAddressMax) return true;
@@ -58,19 +61,19 @@ export class SocketQuota<T extends { readonly address: string }> {
     const isFlood = !spendTokens(
       own.evictions,
       signalingRates.evictionsPerAddress,
-      this.options.now(),
+      this.#options.now(),
     );
     own.refusedLast = isFlood && !own.refusedLast;
     if (own.refusedLast) return false;
     this.remove(victim);
-    this.options.evict(victim);
+    this.#options.evict(victim);
     return true;
   }
 
   add(holder: T): void {
     const own = this.#addresses.get(holder.address) ?? {
       holders: new Set(),
-      evictions: createTokenBucket(signalingRates.evictionsPerAddress, this.options.now()),
+      evictions: createTokenBucket(signalingRates.evictionsPerAddress, this.#options.now()),
       refusedLast: false,
     };
     this.#addresses.set(holder.address, own);

@@ -4,12 +4,10 @@ import { ensureNode } from './setup/node-version.mjs';
 import { stopWithParent } from './setup/orphan.mjs';
 import { ensurePackages } from './setup/packages.mjs';
 import { asksForHelp } from './setup/terminal.mjs';
-import { registerTypeScript } from './setup/typescript.mjs';
 
 if (process.env['npm_lifecycle_event'] === 'start') stopWithParent();
 ensureNode();
 await ensurePackages('start');
 if (!asksForHelp(process.argv)) await ensureBuild();
-await registerTypeScript();
 // The server runs in this process, so that it receives signals directly.
 await import('#signaling/main.ts');

@@ -35,13 +35,7 @@ const entries = {
 function command(name: keyof typeof entries, content: string | Uint8Array, ...more: string[]) {
   const file = join(folder, 'file');
   writeFileSync(file, content);
-  const node = [
-    '--max-old-space-size=512',
-    '--no-deprecation',
-    '--import',
-    '@oxc-node/core/register',
-  ];
-  const args = [...node, 'src/cli/synod.ts', ...entries[name], file, ...more];
+  const args = ['--max-old-space-size=512', 'src/cli/synod.ts', ...entries[name], file, ...more];
   const { stdout, stderr, status } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   const lines = `${stdout}${stderr}`.split('\n').filter((line) => line && !line.endsWith(' %'));
   return { lines, status };

@@ -47,14 +47,10 @@ if (isFullSize) {
   for (const [name, source] of Object.entries(sources)) writeFileSync(join(folder, name), source);
 
   const judge = (...args: string[]) =>
-    spawnSync(
-      process.execPath,
-      ['--import', '@oxc-node/core/register', 'src/cli/synod.ts', 'judge', ...args],
-      {
-        encoding: 'utf8',
-        env: { ...process.env, INIT_CWD: folder, npm_lifecycle_event: 'synod' },
-      },
-    );
+    spawnSync(process.execPath, ['src/cli/synod.ts', 'judge', ...args], {
+      encoding: 'utf8',
+      env: { ...process.env, INIT_CWD: folder, npm_lifecycle_event: 'synod' },
+    });
 
   test(
     'a missing or hostile file does not stop the rest, and a failure has its link',

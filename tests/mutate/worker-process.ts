@@ -4,7 +4,6 @@ import { once } from 'node:events';
 import type { TestRunRequest, TestRunReport, WorkerSetup } from './worker.ts';
 
 const execArgv = [
-  '--import=@oxc-node/core/register',
   '--conditions=synod-tests',
   '--experimental-vm-modules',
   '--no-warnings',
@@ -25,15 +24,15 @@ type Answer = { readonly report: TestRunReport; readonly cpuMs: number };
 export class WorkerProcess {
   /** The processor time of all its processes. */
   cpuMs = 0;
-  private readonly setup: WorkerSetup;
-  private worker: { readonly process: ChildProcess; errors: string; cpuMs: number } | undefined;
+  readonly #setup: WorkerSetup;
+  #worker: { readonly process: ChildProcess; errors: string; cpuMs: number } | undefined;
 
   constructor(setup: WorkerSetup) {
-    this.setup = setup;
+    this.#setup = setup;
   }
 
   async run(request: TestRunRequest): Promise<TestRunReport> {
-    const worker = this.worker ?? (await this.start());
+    const worker = this.#worker ?? (await this.start());
     worker.process.send(request);
     const answer = (await this.next(worker.process)) as Answer | undefined;
     if (answer) {
@@ -41,7 +40,7 @@ export class WorkerProcess {
       worker.cpuMs = answer.cpuMs;
       return answer.report;
     }
-    this.worker = undefined;
+    this.#worker = undefined;
     const { signalCode, exitCode } = worker.process;
     const isOutOfMemory = /heap out of memory|Fatal JavaScript/.test(worker.errors);
     if (signalCode === 'SIGTERM') this.cpuMs += request.cpuMsMax;
@@ -51,21 +50,21 @@ export class WorkerProcess {
 
   /** Ends the process. The next request starts a new one. */
   stop(): void {
-    this.worker?.process.kill();
-    this.worker = undefined;
+    this.#worker?.process.kill();
+    this.#worker = undefined;
   }
 
   private async start(): Promise<NonNullable<WorkerProcess['worker']>> {
     const child = fork(new URL('worker.ts', import.meta.url), {
-      cwd: this.setup.root,
+      cwd: this.#setup.root,
       execArgv,
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     });
     const worker = { process: child, errors: '', cpuMs: 0 };
     child.stderr?.on('data', (text) => (worker.errors += String(text)));
-    child.send(this.setup);
+    child.send(this.#setup);
     if (!(await this.next(child))) throw new Error(`The worker did not start.\n${worker.errors}`);
-    this.worker = worker;
+    this.#worker = worker;
     return worker;
   }
 

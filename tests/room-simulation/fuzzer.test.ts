@@ -210,12 +210,8 @@ if (isFullSize) {
   });
 
   test('a seed gives the same run in another process', async () => {
-    const loaders = [
-      '--import=@oxc-node/core/register',
-      '--import=./tests/setup/svelte-loader.mjs',
-    ];
     const args = [
-      ...loaders,
+      '--import=./tests/setup/svelte-loader.mjs',
       'tests/lab/main.ts',
       'fuzz-rooms',
       '--seeds',

@@ -65,8 +65,11 @@ export class Screenshotter {
   /** How many it has taken. */
   pictures = 0;
   readonly #livePages = new Set<Page>();
+  readonly #folder: string;
 
-  constructor(private readonly folder: string) {}
+  constructor(folder: string) {
+    this.#folder = folder;
+  }
 
   /** Four pictures. If `name` begins with `live-`, what changes from run to run is masked. */
   async screen(page: Page, name: string): Promise<void> {
@@ -114,7 +117,7 @@ export class Screenshotter {
       return document.querySelector('dialog[open]') === null;
     });
     await page.evaluate(threeFrames);
-    await page.screenshot({ path: `${this.folder}/${name}.${colorScheme}.png`, fullPage });
+    await page.screenshot({ path: `${this.#folder}/${name}.${colorScheme}.png`, fullPage });
     this.pictures++;
   }
 }

@@ -12,8 +12,11 @@ const pollMs = 20;
 
 export class RedisProcess {
   #child: ChildProcess | null = null;
+  readonly port: number;
 
-  private constructor(readonly port: number) {}
+  private constructor(port: number) {
+    this.port = port;
+  }
 
   static async start(): Promise<RedisProcess> {
     const redis = new RedisProcess(await freePort());

@@ -33,7 +33,7 @@ interface SpawnedProcess {
 
 /** Runs signaling/main.ts with `args`. */
 export function spawnServer(args: readonly string[], settings: ServerEnv = {}): SpawnedProcess {
-  return spawnNode(['--import', '@oxc-node/core/register', 'signaling/main.ts', ...args], settings);
+  return spawnNode(['signaling/main.ts', ...args], settings);
 }
 
 function spawnNode(command: readonly string[], settings: ServerEnv = {}): SpawnedProcess {
@@ -47,12 +47,15 @@ function spawnNode(command: readonly string[], settings: ServerEnv = {}): Spawne
 
 export class ServerProcess {
   #child: ChildProcess | null = null;
+  readonly port: number;
+  readonly #spawnAt: (port: string) => SpawnedProcess;
+  readonly #healthPath: string;
 
-  private constructor(
-    readonly port: number,
-    private readonly spawnAt: (port: string) => SpawnedProcess,
-    private readonly healthPath: string,
-  ) {}
+  private constructor(port: number, spawnAt: (port: string) => SpawnedProcess, healthPath: string) {
+    this.port = port;
+    this.#spawnAt = spawnAt;
+    this.#healthPath = healthPath;
+  }
 
   static async start(
     settings: ServerEnv = {},
@@ -98,7 +101,7 @@ export class ServerProcess {
   /** Starts it again on the same port, after {@link kill} or {@link stop}, or instead of the running one. */
   async restart(): Promise<void> {
     await this.kill();
-    const { child, output } = this.spawnAt(String(this.port));
+    const { child, output } = this.#spawnAt(String(this.port));
     this.#child = child;
     const deadline = Date.now() + readyMs;
     while (!(await this.#isHealthy())) {
@@ -112,7 +115,7 @@ export class ServerProcess {
 
   async #isHealthy(): Promise<boolean> {
     try {
-      return (await fetch(`http://127.0.0.1:${this.port}${this.healthPath}`)).ok;
+      return (await fetch(`http://127.0.0.1:${this.port}${this.#healthPath}`)).ok;
     } catch {
       return false;
     }

@@ -1,6 +1,6 @@
 /**
- * Lets Node import components and modules with runes, compiled as for a server. Use it with `--import`, after the loader
- * of TypeScript. It reads its files and removes their types itself, because the order of two loaders depends on Node's version.
+ * For `node --import`. It lets Node import components and modules with runes, compiled as for a server.
+ * Sucrase removes their types, because Node's `stripTypeScriptTypes` prints a warning.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire, registerHooks } from 'node:module';

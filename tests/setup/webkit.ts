@@ -38,11 +38,14 @@ async function ask<T>(address: string, method: string, body?: object): Promise<T
 }
 
 export class WebKitSession {
-  private constructor(
-    /** The session's address. */
-    private readonly session: string,
-    readonly close: () => Promise<void>,
-  ) {}
+  /** The session's address. */
+  readonly #session: string;
+  readonly close: () => Promise<void>;
+
+  private constructor(session: string, close: () => Promise<void>) {
+    this.#session = session;
+    this.close = close;
+  }
 
   static async open(url: string): Promise<WebKitSession> {
     const display = await openVirtualDisplay();
@@ -72,7 +75,7 @@ export class WebKitSession {
   /** Runs a function in the page. */
   evaluate<A extends unknown[], T>(run: (...args: A) => T, ...args: A): Promise<Awaited<T>> {
     const script = `return (${run}).apply(null, arguments)`;
-    return ask(`${this.session}/execute/sync`, 'POST', { script, args });
+    return ask(`${this.#session}/execute/sync`, 'POST', { script, args });
   }
 
   /** Presses keys one after the other; `\n` is Enter. */
@@ -82,16 +85,16 @@ export class WebKitSession {
       { type: 'keyUp', value },
     ]);
     const keyboard = { type: 'key', id: 'keyboard', actions };
-    await ask(`${this.session}/actions`, 'POST', { actions: [keyboard] });
+    await ask(`${this.#session}/actions`, 'POST', { actions: [keyboard] });
   }
 
   async bringToFront(): Promise<void> {
-    const handle = await ask<string>(`${this.session}/window`, 'GET');
-    await ask(`${this.session}/window`, 'POST', { handle });
+    const handle = await ask<string>(`${this.#session}/window`, 'GET');
+    await ask(`${this.#session}/window`, 'POST', { handle });
   }
 
   /** A screenshot of the window, as PNG. */
   async picture(): Promise<Buffer> {
-    return Buffer.from(await ask<string>(`${this.session}/screenshot`, 'GET'), 'base64');
+    return Buffer.from(await ask<string>(`${this.#session}/screenshot`, 'GET'), 'base64');
   }
 }

@@ -7,8 +7,10 @@ import { nonEmpty } from '../setup/present.ts';
 export class BusProbe {
   readonly received: string[] = [];
   readonly reached: number[] = [];
+  readonly bus: RoomBus;
 
-  constructor(readonly bus: RoomBus) {
+  constructor(bus: RoomBus) {
+    this.bus = bus;
     bus.start({
       received: (bytes) => this.received.push(`told ${bytes.toString('latin1')}`),
       lost: (process) => this.received.push(`lost ${process ?? 'all'}`),

@@ -14,7 +14,7 @@ const boot = [
   ...addInterface('tun0', '10.8.0.2'),
   ...addInterface('wlan0', '192.168.77.10'),
   'ip route add default dev tun0',
-  'exec "$0" --import @oxc-node/core/register signaling/main.ts --port 3000',
+  'exec "$0" signaling/main.ts --port 3000',
 ];
 
 /** A program that does what a page does, and prints all answers of the server at `host`. It claims to have opened `localhost`. */

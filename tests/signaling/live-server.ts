@@ -80,11 +80,12 @@ export class TestTab {
   welcome: MessageToTab | null = null;
   /** The TURN servers that it was given, each time. */
   readonly turns: IceServers[] = [];
+  readonly socket: WebSocket;
+  readonly #version: string;
 
-  private constructor(
-    readonly socket: WebSocket,
-    private readonly version: string,
-  ) {
+  private constructor(socket: WebSocket, version: string) {
+    this.socket = socket;
+    this.#version = version;
     socket.on('message', (data, isBinary) => {
       if (isBinary) this.#onFrame(data as Buffer);
       else this.#onMessage(v.parse(messageToTabSchema, JSON.parse(String(data))));
@@ -136,7 +137,7 @@ export class TestTab {
   }
 
   async create({ member, prove }: TestIdentity): Promise<MessageToTab> {
-    this.send({ type: 'create', member, proof: prove(this.nonce, ''), version: this.version });
+    this.send({ type: 'create', member, proof: prove(this.nonce, ''), version: this.#version });
     return this.next();
   }
 
@@ -147,7 +148,7 @@ export class TestTab {
     more: { founder?: string; wiped?: true } = {},
   ): Promise<MessageToTab> {
     const proof = prove(this.nonce, code);
-    this.send({ type: 'join', code, ...more, member, proof, version: this.version });
+    this.send({ type: 'join', code, ...more, member, proof, version: this.#version });
     return this.next();
   }
 
@@ -156,7 +157,7 @@ export class TestTab {
     { member, prove }: TestIdentity,
   ): Promise<MessageToTab> {
     const proof = prove(this.nonce, room.code);
-    this.send({ type: 'resume', policy: null, ...room, member, proof, version: this.version });
+    this.send({ type: 'resume', policy: null, ...room, member, proof, version: this.#version });
     return this.next();
   }
 

@@ -34,14 +34,16 @@ export class MemoryBusHub {
 class MemoryBus implements RoomBus {
   readonly topics = new Map<string, (text: string) => void>();
   events: BusEvents | null = null;
+  readonly #hub: MemoryBusHub;
+  readonly process: string;
 
-  constructor(
-    private readonly hub: MemoryBusHub,
-    readonly process: string,
-  ) {}
+  constructor(hub: MemoryBusHub, process: string) {
+    this.#hub = hub;
+    this.process = process;
+  }
 
   get status(): BusStatus {
-    return { kind: 'memory', connected: true, others: this.hub.buses.length - 1 };
+    return { kind: 'memory', connected: true, others: this.#hub.buses.length - 1 };
   }
 
   start(events: BusEvents): void {
@@ -58,21 +60,21 @@ class MemoryBus implements RoomBus {
   }
 
   publish(topic: string, text: string, reached?: (processes: number) => void): void {
-    this.hub.inOrder(() => {
-      const listeners = this.hub.buses.flatMap((member) => member.topics.get(topic) ?? []);
+    this.#hub.inOrder(() => {
+      const listeners = this.#hub.buses.flatMap((member) => member.topics.get(topic) ?? []);
       reached?.(listeners.length);
       for (const receive of listeners) receive(text);
     });
   }
 
   sendTo(process: string, bytes: Buffer, reached: (isReached: boolean) => void): void {
-    const other = this.hub.member(process);
+    const other = this.#hub.member(process);
     reached(other !== undefined);
     other?.events?.received(bytes);
   }
 
   close(): Promise<void> {
-    this.hub.drop(this.process);
+    this.#hub.drop(this.process);
     return Promise.resolve();
   }
 }

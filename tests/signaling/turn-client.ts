@@ -43,11 +43,10 @@ function attributesOf(message: Buffer): Map<number, Buffer> {
 export class TurnClient {
   readonly #socket: Socket;
   #challenge = new Map<number, Buffer>();
+  readonly #server: IceServers[number] | undefined;
 
-  constructor(
-    port: number,
-    private readonly server: IceServers[number] | undefined,
-  ) {
+  constructor(port: number, server: IceServers[number] | undefined) {
+    this.#server = server;
     this.#socket = connect(port, '127.0.0.1');
   }
 
@@ -70,7 +69,7 @@ export class TurnClient {
   }
 
   async #askSigned(method: number, body: Buffer): Promise<number> {
-    const { username = '', credential = '' } = this.server ?? {};
+    const { username = '', credential = '' } = this.#server ?? {};
     const realm = this.#challenge.get(attributes.realm) ?? Buffer.alloc(0);
     const key = createHash('md5')
       .update(`${username}:${String(realm)}:${credential}`)

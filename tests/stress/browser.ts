@@ -21,14 +21,23 @@ export class StressBrowser {
   readonly errors: string[] = [];
   /** In the order of {@link tabs}. */
   readonly pages: Page[] = [];
+  readonly #server: ServerProcess;
+  readonly #context: BrowserContext;
+  readonly #folder: string;
+  /** Whether the server ends with this browser. */
+  readonly #ownsServer: boolean;
 
   private constructor(
-    private readonly server: ServerProcess,
-    private readonly context: BrowserContext,
-    private readonly folder: string,
-    /** Whether the server ends with this browser. */
-    private readonly ownsServer: boolean,
-  ) {}
+    server: ServerProcess,
+    context: BrowserContext,
+    folder: string,
+    ownsServer: boolean,
+  ) {
+    this.#server = server;
+    this.#context = context;
+    this.#folder = folder;
+    this.#ownsServer = ownsServer;
+  }
 
   static async open(settings: ServerEnv = {}): Promise<StressBrowser> {
     return StressBrowser.#launch(await ServerProcess.start(settings), { ownsServer: true });
@@ -36,7 +45,7 @@ export class StressBrowser {
 
   /** A second browser at the same server, with its own processes and errors. Close it first. */
   another(): Promise<StressBrowser> {
-    return StressBrowser.#launch(this.server, { ownsServer: false });
+    return StressBrowser.#launch(this.#server, { ownsServer: false });
   }
 
   static async #launch(
@@ -51,7 +60,7 @@ export class StressBrowser {
 
   /** Of its server, without a final slash. */
   get url(): string {
-    return this.server.url;
+    return this.#server.url;
   }
 
   /**
@@ -66,14 +75,14 @@ export class StressBrowser {
     for (const page of this.pages.splice(0)) await page.close();
     const tabs: StressTab[] = [];
     for (const name of called.slice(0, count)) {
-      const page = await this.context.newPage();
+      const page = await this.#context.newPage();
       this.pages.push(page);
       if (others === 'hidden' && tabs.length > 0) await page.addInitScript(hide);
       page.on('pageerror', (error) => this.errors.push(`${name}: ${String(error)}`));
       page.on('console', (message) => {
         if (message.type() === 'error') this.errors.push(`${name}: ${message.text()}`);
       });
-      await page.goto(`${this.server.url}/#/rooms`);
+      await page.goto(`${this.#server.url}/#/rooms`);
       await page.waitForFunction(() => 'synod' in globalThis);
       tabs.push(new StressTab(name, (expression) => page.evaluate(expression)));
     }
@@ -88,7 +97,7 @@ export class StressBrowser {
   }
 
   async #processes(): Promise<{ id: number; type: string; kB: number }[]> {
-    const session = await this.context.browser()?.newBrowserCDPSession();
+    const session = await this.#context.browser()?.newBrowserCDPSession();
     const { processInfo = [] } = (await session?.send('SystemInfo.getProcessInfo')) ?? {};
     return Promise.all(
       processInfo.map(async ({ id, type }) => {
@@ -99,8 +108,8 @@ export class StressBrowser {
   }
 
   async close(): Promise<void> {
-    await this.context.close();
-    if (this.ownsServer) await this.server.kill();
-    await rm(this.folder, { recursive: true, force: true });
+    await this.#context.close();
+    if (this.#ownsServer) await this.#server.kill();
+    await rm(this.#folder, { recursive: true, force: true });
   }
 }

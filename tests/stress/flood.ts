@@ -45,8 +45,7 @@ const relayedFrames = (metricsUrl: string): Promise<number> =>
 /** Runs `work` during a flood, and waits until the server has seen the stranger go. */
 async function duringFlood<T>(url: string, metricsUrl: string, work: () => Promise<T>): Promise<T> {
   const target = `ws://127.0.0.1:${new URL(url).port}${signalingSocketPath}`;
-  const execArgv = ['--import', '@oxc-node/core/register'];
-  const flooder = fork(new URL('flooder.ts', import.meta.url), [target], { execArgv });
+  const flooder = fork(new URL('flooder.ts', import.meta.url), [target], { execArgv: [] });
   const exited = once(flooder, 'exit');
   try {
     await Promise.race([once(flooder, 'message'), exited]);

@@ -8,8 +8,10 @@ const resolution = 2 ** 30;
 
 export class SeededRandom {
   readonly #generator;
+  readonly seed: number;
 
-  constructor(readonly seed: number) {
+  constructor(seed: number) {
+    this.seed = seed;
     this.#generator = xoroshiro128plus(seed);
   }
 

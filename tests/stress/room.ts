@@ -21,7 +21,11 @@ export interface WriteLoad {
 const keysPerTab = 32;
 
 export class StressRoom {
-  private constructor(readonly tabs: readonly StressTab[]) {}
+  readonly tabs: readonly StressTab[];
+
+  private constructor(tabs: readonly StressTab[]) {
+    this.tabs = tabs;
+  }
 
   /** Puts `tabs` into a room, waits until all are linked with each other, and starts an epoch with a seat for each. */
   static async gather(

@@ -13,10 +13,13 @@ import type {
 export type PageEvaluator = (expression: string) => Promise<unknown>;
 
 export class StressTab {
-  constructor(
-    readonly name: string,
-    private readonly evaluate: PageEvaluator,
-  ) {}
+  readonly name: string;
+  readonly #evaluate: PageEvaluator;
+
+  constructor(name: string, evaluate: PageEvaluator) {
+    this.name = name;
+    this.#evaluate = evaluate;
+  }
 
   /** Runs `body` in the page. It may only use its arguments and the page's own objects. */
   async inPage<A extends readonly unknown[], R>(
@@ -24,7 +27,7 @@ export class StressTab {
     ...given: A
   ): Promise<Awaited<R>> {
     const list = given.map((one) => `, ${JSON.stringify(one)}`).join('');
-    return (await this.evaluate(`(${String(body)})(globalThis${list})`)) as Awaited<R>;
+    return (await this.#evaluate(`(${String(body)})(globalThis${list})`)) as Awaited<R>;
   }
 
   /** Opens a room that does not write by itself, and waits for its code. */

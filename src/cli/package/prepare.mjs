@@ -10,7 +10,6 @@ import { hideCheckoutFields } from '../setup/manifest.mjs';
 import { ensureNode } from '../setup/node-version.mjs';
 import { ensurePackages, recordInstalledPackageFiles } from '../setup/packages.mjs';
 import { exitWithError, runQuietly, runSetupStage } from '../setup/terminal.mjs';
-import { registerTypeScript } from '../setup/typescript.mjs';
 
 /** These options of the outer npm would reach ours, and keep it from installing the tools here. */
 const outerOptions = /^npm_config_(global|location|prefix|dry_run|json|package_lock)$/i;
@@ -45,7 +44,6 @@ async function buildPackage() {
   ensureNode();
   await ensurePackages('start');
   await buildPage('release');
-  await registerTypeScript();
   const { bundleExecutable } = await import('./bundle.ts');
   await runSetupStage('Bundling the executable', bundleExecutable);
   if (isTarball) hideCheckoutFields();

@@ -27,6 +27,7 @@ const sources = [
   'SECURITY.md',
   'package.json',
   'package-lock.json',
+  'svelte.config.mjs',
   'vite.config.ts',
 ];
 
@@ -48,8 +49,7 @@ export function computeBuildVersion() {
 /** Whether a complete build of the current sources exists. It compares contents, not modification times. */
 export function isBuildCurrent() {
   const versionFile = 'build/_app/version.json';
-  // The server's loader needs the tsconfig.json that a build generates.
-  const results = ['build/index.html.br', versionFile, 'node_modules/$app/tsconfig.json'];
+  const results = ['build/index.html.br', versionFile];
   const isComplete = results.every((file) => existsSync(join(projectRoot, file)));
   return isComplete && versionIn(versionFile) === computeBuildVersion();
 }

@@ -59,11 +59,7 @@ async function withBrowser(
 /** The whole process, as `npm run synod` starts it. Rejects unless it succeeds. */
 const secondsOfCommand = (...args: string[]): Promise<number> =>
   secondsOf(() =>
-    promisify(execFile)(
-      process.execPath,
-      ['--import', '@oxc-node/core/register', 'src/cli/synod.ts', ...args],
-      { maxBuffer: Infinity },
-    ),
+    promisify(execFile)(process.execPath, ['src/cli/synod.ts', ...args], { maxBuffer: Infinity }),
   );
 
 /** Runs in the page. Each write waits for the answer to the one before, so each has its own entry. */

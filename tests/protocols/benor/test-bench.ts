@@ -46,12 +46,14 @@ export const timersIn = (effects: Effects): string[] =>
 export class BenOrTestBench {
   readonly replica;
   readonly startEffects: Effects;
+  readonly n: number;
+  readonly switches: readonly string[];
+  readonly disk: Map<string, Json>;
 
-  constructor(
-    readonly n = 3,
-    readonly switches: readonly string[] = [],
-    readonly disk = new Map<string, Json>(),
-  ) {
+  constructor(n = 3, switches: readonly string[] = [], disk = new Map<string, Json>()) {
+    this.n = n;
+    this.switches = switches;
+    this.disk = disk;
     const context = { self: r(0), voters: roster(n), timing: profiles.fast, switches };
     this.replica = benOr.create({ ...context, service: testService() });
     this.startEffects = this.step({ type: 'start', durable: new Map(disk), incarnation: 1 });

@@ -54,13 +54,16 @@ export const timersIn = (effects: Effects): string[] =>
 export class GeneralsTestBench {
   readonly general: GeneralsReplica;
   readonly startEffects: Effects;
+  readonly n: number;
+  readonly switches: readonly string[];
+  readonly self: number;
+  readonly disk: Map<string, Json>;
 
-  constructor(
-    readonly n = 4,
-    readonly switches: readonly string[] = [],
-    readonly self = 1,
-    readonly disk = new Map<string, Json>(),
-  ) {
+  constructor(n = 4, switches: readonly string[] = [], self = 1, disk = new Map<string, Json>()) {
+    this.n = n;
+    this.switches = switches;
+    this.self = self;
+    this.disk = disk;
     this.general = createReplica({
       self: r(self),
       voters: roster(n),

@@ -19,9 +19,10 @@ import { testService } from '../fixtures/service.ts';
 class Seat {
   readonly service;
   readonly replica;
+  readonly i: number;
 
   constructor(
-    readonly i: number,
+    i: number,
     {
       n = 2,
       switches = [] as string[],
@@ -30,6 +31,7 @@ class Seat {
       service = testService(),
     } = {},
   ) {
+    this.i = i;
     this.service = service;
     if (base) service.store.overwrite({ key: 'lunch', value: base });
     const context = { self: r(i), voters: roster(n), timing: profiles.fast, service, switches };

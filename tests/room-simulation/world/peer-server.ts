@@ -24,19 +24,25 @@ export class PeerSocket {
   readonly connection: SimulatedConnection;
   /** Whether the server's end is open. */
   isOpen = true;
+  readonly page: SimulatedThread;
+  readonly claim: { readonly id: string; readonly token: string };
+  /** Gets `null` when the server closes the socket. */
+  readonly #receive: (message: PeerMessage | null) => void;
 
   constructor(
-    readonly page: SimulatedThread,
+    page: SimulatedThread,
     server: SimulatedDevice,
-    readonly claim: { readonly id: string; readonly token: string },
-    /** Gets `null` when the server closes the socket. */
-    private readonly receive: (message: PeerMessage | null) => void,
+    claim: { readonly id: string; readonly token: string },
+    receive: (message: PeerMessage | null) => void,
   ) {
+    this.page = page;
+    this.claim = claim;
+    this.#receive = receive;
     this.connection = new SimulatedConnection(page.device, server);
   }
 
   toTab(message: PeerMessage | null): void {
-    if (this.isOpen) this.connection.back.send(() => this.page.enter(() => this.receive(message)));
+    if (this.isOpen) this.connection.back.send(() => this.page.enter(() => this.#receive(message)));
     if (message === null) this.isOpen = false;
   }
 }

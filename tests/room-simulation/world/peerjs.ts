@@ -22,14 +22,16 @@ class SimulatedDataConnection extends EventEmitter {
   readonly metadata: CallOptions['metadata'];
   readonly peerConnection: object;
   readonly dataChannel: object;
+  readonly peer: string;
 
   constructor(
     owner: SimulatedPeer,
-    readonly peer: string,
+    peer: string,
     options: CallOptions,
     role: 'dialling' | 'answering',
   ) {
     super();
+    this.peer = peer;
     this.metadata = options.metadata;
     const attempt = owner.webRtc.start(
       { peer: options.metadata.member, id: options.connectionId, role, iceServers: [] },
@@ -83,19 +85,23 @@ class SimulatedDataConnection extends EventEmitter {
 
 class SimulatedPeer extends EventEmitter {
   readonly socket = Object.assign(new EventEmitter(), {
-    send: (message: PeerMessage): void => this.server.send(this.#wire, message),
+    send: (message: PeerMessage): void => this.#server.send(this.#wire, message),
   });
   readonly #wire: PeerSocket;
   readonly #connections = new Map<string, SimulatedDataConnection>();
   #isDisconnected = false;
+  readonly #server: SimulatedPeerServer;
+  readonly webRtc: WebRtcDriver;
 
   constructor(
-    private readonly server: SimulatedPeerServer,
+    server: SimulatedPeerServer,
     page: SimulatedThread,
-    readonly webRtc: WebRtcDriver,
+    webRtc: WebRtcDriver,
     claim: PeerSocket['claim'],
   ) {
     super();
+    this.#server = server;
+    this.webRtc = webRtc;
     this.#wire = server.connect(page, claim, (message) => {
       if (message === null) this.disconnect();
       else if (!this.#isDisconnected) this.socket.emit('message', message);
@@ -105,7 +111,7 @@ class SimulatedPeer extends EventEmitter {
   }
 
   connect(to: string, options: Omit<CallOptions, 'connectionId'>): SimulatedDataConnection {
-    const connectionId = `dc_${this.server.sockets.indexOf(this.#wire)}n${this.#connections.size}`;
+    const connectionId = `dc_${this.#server.sockets.indexOf(this.#wire)}n${this.#connections.size}`;
     return this.#add(to, { ...options, connectionId }, 'dialling');
   }
 
@@ -116,7 +122,7 @@ class SimulatedPeer extends EventEmitter {
   disconnect(): void {
     if (this.#isDisconnected) return;
     this.#isDisconnected = true;
-    this.server.disconnect(this.#wire);
+    this.#server.disconnect(this.#wire);
     this.emit('disconnected');
   }
 

@@ -14,8 +14,11 @@ const turnCost = 2;
 class Guest {
   turnsWanted = 0;
   servedAt = -Infinity;
+  readonly place: number;
 
-  constructor(readonly place: number) {}
+  constructor(place: number) {
+    this.place = place;
+  }
 
   get hasWork(): boolean {
     return this.turnsWanted > 0;

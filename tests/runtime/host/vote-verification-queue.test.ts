@@ -44,8 +44,10 @@ class QuorumFixture {
   isBusy = false;
   #inbox: ReplicaInput<unknown>[] = [];
   #open: (() => void)[] = [];
+  readonly speed: 'slow' | 'at once';
 
-  constructor(readonly speed: 'slow' | 'at once') {
+  constructor(speed: 'slow' | 'at once') {
+    this.speed = speed;
     this.inbound = new InboundVerifier<unknown>({
       verifier: {
         verify: ({ signer, signature }) => {

@@ -34,31 +34,33 @@ class FakePathSource implements ChannelSource {
   /** What happens to this end of each channel that opens. */
   opens: 'usable' | 'unnoticed' | 'closed' = 'usable';
   #failed: (peer: Peer, why: string) => void = () => undefined;
+  readonly #inner: LoopbackSource;
+  readonly #path: LinkPath;
 
-  constructor(
-    private readonly inner: LoopbackSource,
-    private readonly path: LinkPath,
-  ) {}
+  constructor(inner: LoopbackSource, path: LinkPath) {
+    this.#inner = inner;
+    this.#path = path;
+  }
   get self() {
-    return this.inner.self;
+    return this.#inner.self;
   }
   dial(peer: Peer): 'dialing' | 'unreachable' {
     this.dials++;
     if (this.leads === 'nowhere') queueMicrotask(() => this.fail(peer));
-    return this.leads === 'there' ? this.inner.dial(peer) : 'dialing';
+    return this.leads === 'there' ? this.#inner.dial(peer) : 'dialing';
   }
   fail(peer: Peer): void {
     this.#failed(peer, 'no way through');
   }
   requestDial(peer: Peer): void {
-    this.inner.requestDial(peer);
+    this.#inner.requestDial(peer);
   }
   onDialRequest(dialRequested: (peer: Peer) => void): void {
-    this.inner.onDialRequest(dialRequested);
+    this.#inner.onDialRequest(dialRequested);
   }
   onChannel(opened: (channel: Channel) => void): void {
-    this.inner.onChannel((channel) => {
-      Object.defineProperty(channel, 'path', { value: this.path });
+    this.#inner.onChannel((channel) => {
+      Object.defineProperty(channel, 'path', { value: this.#path });
       if (this.opens === 'closed') channel.close();
       if (this.opens === 'usable') opened(channel);
     });
@@ -76,16 +78,16 @@ class FakePathSource implements ChannelSource {
     return this.step;
   }
   has(peer: Peer): boolean {
-    return this.inner.has(peer);
+    return this.#inner.has(peer);
   }
   connections(): number {
     return 0;
   }
   sever(): void {
-    this.inner.sever();
+    this.#inner.sever();
   }
   close(): void {
-    this.inner.close();
+    this.#inner.close();
   }
 }
 

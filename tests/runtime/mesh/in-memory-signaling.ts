@@ -25,14 +25,16 @@ class Guest implements MeshSignaling {
   readonly iceServers = [];
   receive: (from: MemberId, data: string) => void = () => undefined;
   failed: (to: MemberId) => void = () => undefined;
+  readonly #id: MemberId;
+  readonly #signaling: InMemorySignaling;
 
-  constructor(
-    private readonly id: MemberId,
-    private readonly signaling: InMemorySignaling,
-  ) {}
+  constructor(id: MemberId, signaling: InMemorySignaling) {
+    this.#id = id;
+    this.#signaling = signaling;
+  }
 
   send(to: MemberId, data: string): void {
-    this.signaling.pass(this.id, to, data);
+    this.#signaling.pass(this.#id, to, data);
   }
 
   onSignal(receive: (from: MemberId, data: string) => void): () => void {

@@ -12,40 +12,42 @@ export class SpyChannelSource implements ChannelSource {
   openMs = 0;
   /** Of negotiations. */
   steps = 0;
+  readonly #inner: LoopbackSource;
+  readonly #clock: ManualClock;
 
-  constructor(
-    private readonly inner: LoopbackSource,
-    private readonly clock: ManualClock,
-  ) {}
+  constructor(inner: LoopbackSource, clock: ManualClock) {
+    this.#inner = inner;
+    this.#clock = clock;
+  }
 
   get self() {
-    return this.inner.self;
+    return this.#inner.self;
   }
   dial(peer: Parameters<ChannelSource['dial']>[0]) {
-    this.dialled.push(this.clock.now() - 1_000);
+    this.dialled.push(this.#clock.now() - 1_000);
     if (this.reach === 'late') return 'dialing';
-    return this.reach === 'everybody' ? this.inner.dial(peer) : 'unreachable';
+    return this.reach === 'everybody' ? this.#inner.dial(peer) : 'unreachable';
   }
   requestDial(peer: Parameters<ChannelSource['requestDial']>[0]): void {
-    this.inner.requestDial(peer);
+    this.#inner.requestDial(peer);
   }
   onDialRequest(dialRequested: Parameters<ChannelSource['onDialRequest']>[0]): void {
-    this.inner.onDialRequest(dialRequested);
+    this.#inner.onDialRequest(dialRequested);
   }
   onChannel(opened: (channel: Channel) => void): void {
-    this.inner.onChannel((channel) => setTimeout(() => opened(channel), this.openMs));
+    this.#inner.onChannel((channel) => setTimeout(() => opened(channel), this.openMs));
   }
   onFailed(): void {}
   steppedAt(): number {
     return this.steps;
   }
   has(peer: Parameters<ChannelSource['has']>[0]): boolean {
-    return this.inner.has(peer);
+    return this.#inner.has(peer);
   }
   connections(): number {
     return 0;
   }
   close(): void {
-    this.inner.close();
+    this.#inner.close();
   }
 }

@@ -44,12 +44,10 @@ export class TestMember {
   readonly mesh: Mesh;
   readonly received: ReceivedSection[] = [];
   readonly statuses: LinkStatus[] = [];
+  readonly keys: TestKeys;
 
-  constructor(
-    readonly keys: TestKeys,
-    source: ChannelSource,
-    options: Partial<MeshOptions> = {},
-  ) {
+  constructor(keys: TestKeys, source: ChannelSource, options: Partial<MeshOptions> = {}) {
+    this.keys = keys;
     const { clock = new PlainClock() } = options;
     this.mesh = new Mesh({
       source,

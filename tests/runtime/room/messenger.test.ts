@@ -39,11 +39,12 @@ class Tab {
   readonly messenger: RoomMessenger;
   messages = 0;
   hasScreen = true;
+  readonly network: Network;
+  readonly keys: TestKeys;
 
-  constructor(
-    readonly network: Network,
-    readonly keys: TestKeys = newTestKeys(),
-  ) {
+  constructor(network: Network, keys: TestKeys = newTestKeys()) {
+    this.network = network;
+    this.keys = keys;
     network.tabs.set(this.id, this);
     this.guard = createPermissiveGuard(this.id, network.clock);
     this.messenger = new RoomMessenger({

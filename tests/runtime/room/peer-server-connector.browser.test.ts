@@ -27,11 +27,12 @@ class Tab {
   readonly client: SignalingClient;
   /** The newest policy that it knows. */
   policy: SignedPolicy | null = null;
+  readonly seat: Seat;
+  readonly connector: PeerServerConnector;
 
-  constructor(
-    readonly seat: Seat,
-    readonly connector: PeerServerConnector,
-  ) {
+  constructor(seat: Seat, connector: PeerServerConnector) {
+    this.seat = seat;
+    this.connector = connector;
     const { id, name, signer } = seat;
     const member = { id, name, publicKey: bytesToHex(signer.publicKey) };
     this.client = new SignalingClient({

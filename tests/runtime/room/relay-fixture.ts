@@ -26,12 +26,9 @@ export class RelayTestMember extends TestMember {
   /** Relayed messages received, as `author words`. */
   readonly inbox: string[] = [];
   readonly #device: { asleep: boolean };
+  readonly #room: RelayTestRoom;
 
-  constructor(
-    keys: TestKeys,
-    private readonly room: RelayTestRoom,
-    incarnation = 1,
-  ) {
+  constructor(keys: TestKeys, room: RelayTestRoom, incarnation = 1) {
     const device = { asleep: false };
     super(keys, sleepable(room.hub.source(keys.id), device), {
       clock: room.clock,
@@ -40,6 +37,7 @@ export class RelayTestMember extends TestMember {
       verify: () => Promise.resolve(true),
       isAcceptableKey: () => Promise.resolve(true),
     });
+    this.#room = room;
     this.#device = device;
     const { mesh } = this;
     this.guard = createPermissiveGuard(keys.id, room.clock);
@@ -67,8 +65,8 @@ export class RelayTestMember extends TestMember {
   }
 
   enter(): void {
-    this.room.present.set(this.id, this);
-    for (const { id, relays } of this.room.present.values()) {
+    this.#room.present.set(this.id, this);
+    for (const { id, relays } of this.#room.present.values()) {
       if (id !== this.id) relays.arrived(this.id);
       if (id !== this.id && relays.wants(this.id)) this.mesh.announce(id);
     }
@@ -77,14 +75,14 @@ export class RelayTestMember extends TestMember {
 
   /** It is a bot in the tab of `person`, so the signaling server does not know it. */
   runAsBotIn(person: RelayTestMember): void {
-    this.room.tabs.set(this.id, person.id);
+    this.#room.tabs.set(this.id, person.id);
     this.relays.begin();
   }
 
   /** Its tab is closed. */
   closeTab(): void {
     this.relays.end();
-    this.room.present.delete(this.id);
+    this.#room.present.delete(this.id);
     this.mesh.leave('its tab was closed or reloaded');
   }
 

@@ -35,8 +35,11 @@ interface Shot {
 
 class Camera {
   #pointer: Point | null = null;
+  private readonly page: Page;
 
-  constructor(private readonly page: Page) {}
+  constructor(page: Page) {
+    this.page = page;
+  }
 
   async shoot(): Promise<Shot> {
     const { page } = this;

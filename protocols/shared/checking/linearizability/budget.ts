@@ -1,7 +1,10 @@
 /** Limits a search by its steps, since a core has no clock. */
 export class StepBudget {
   stepsSpent = 0;
-  constructor(readonly max: number) {}
+  readonly max: number;
+  constructor(max: number) {
+    this.max = max;
+  }
 
   get isSpent(): boolean {
     return this.stepsSpent >= this.max;

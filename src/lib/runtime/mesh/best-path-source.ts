@@ -36,12 +36,14 @@ export class BestPathSource implements ChannelSource {
   readonly #avoided = new MemberMap<Avoidance>();
   #opened: (channel: Channel) => void = () => undefined;
   #failed: (peer: MemberId, why: string) => void = () => undefined;
+  readonly #direct: ChannelSource;
+  readonly #relay: ChannelSource;
+  readonly #clock: Clock;
 
-  constructor(
-    private readonly direct: ChannelSource,
-    private readonly relay: ChannelSource,
-    private readonly clock: Clock,
-  ) {
+  constructor(direct: ChannelSource, relay: ChannelSource, clock: Clock) {
+    this.#direct = direct;
+    this.#relay = relay;
+    this.#clock = clock;
     this.self = direct.self;
     direct.onChannel((channel) => this.#onDirect(channel));
     direct.onFailed((peer, why) => this.#onDirectFailed(peer, why));
@@ -51,7 +53,7 @@ export class BestPathSource implements ChannelSource {
 
   dial(peer: MemberId): 'dialing' | 'unreachable' {
     this.#forget(peer);
-    const dialledAt = this.clock.now();
+    const dialledAt = this.#clock.now();
     const plan: DialState = {
       dialledAt,
       direct: false,
@@ -69,11 +71,11 @@ export class BestPathSource implements ChannelSource {
   }
 
   requestDial(peer: MemberId): void {
-    this.direct.requestDial(peer);
+    this.#direct.requestDial(peer);
   }
 
   onDialRequest(dialRequested: (peer: MemberId) => void): void {
-    this.direct.onDialRequest(dialRequested);
+    this.#direct.onDialRequest(dialRequested);
   }
 
   onChannel(opened: (channel: Channel) => void): void {
@@ -85,19 +87,19 @@ export class BestPathSource implements ChannelSource {
   }
 
   steppedAt(peer: MemberId): number {
-    return this.direct.steppedAt?.(peer) ?? -Infinity;
+    return this.#direct.steppedAt?.(peer) ?? -Infinity;
   }
 
   reportStall(peer: MemberId): void {
-    this.relay.reportStall?.(peer);
+    this.#relay.reportStall?.(peer);
   }
 
   onStallReport(reported: (peer: MemberId) => void): void {
-    this.relay.onStallReport?.(reported);
+    this.#relay.onStallReport?.(reported);
   }
 
   avoidDirect(peer: MemberId): void {
-    const now = this.clock.now();
+    const now = this.#clock.now();
     const last = this.#avoided.get(peer);
     const isRepeat = last && now - last.until < Math.max(...meshLimits.avoidDirectMs);
     const repeats = isRepeat ? last.repeats + 1 : 0;
@@ -105,40 +107,40 @@ export class BestPathSource implements ChannelSource {
   }
 
   has(peer: MemberId): boolean {
-    return this.direct.has(peer) || this.relay.has(peer);
+    return this.#direct.has(peer) || this.#relay.has(peer);
   }
 
   connections(peer: MemberId): number {
-    return this.direct.connections(peer);
+    return this.#direct.connections(peer);
   }
 
   close(): void {
     for (const peer of [...this.#plans.keys()]) this.#forget(peer);
-    this.direct.close();
-    this.relay.close();
+    this.#direct.close();
+    this.#relay.close();
   }
 
   #avoidedForMs(peer: MemberId): number {
-    return (this.#avoided.get(peer)?.until ?? -Infinity) - this.clock.now();
+    return (this.#avoided.get(peer)?.until ?? -Infinity) - this.#clock.now();
   }
 
   #tryDirect(peer: MemberId, plan: DialState): boolean {
     plan.hasTriedDirect = true;
-    plan.direct = this.direct.dial(peer) === 'dialing';
+    plan.direct = this.#direct.dial(peer) === 'dialing';
     return plan.direct;
   }
 
   /** Asks the server to relay when the negotiation makes no progress. */
   #relayWhenStuck(peer: MemberId, plan: DialState): void {
     const steppedAt = Math.max(plan.dialledAt, this.steppedAt(peer));
-    const wait = steppedAt + meshLimits.relayAfterMs - this.clock.now();
+    const wait = steppedAt + meshLimits.relayAfterMs - this.#clock.now();
     if (wait <= 0) return void this.#tryRelay(peer, plan);
-    plan.timer = this.clock.setTimeout(() => this.#relayWhenStuck(peer, plan), wait);
+    plan.timer = this.#clock.setTimeout(() => this.#relayWhenStuck(peer, plan), wait);
   }
 
   #tryRelay(peer: MemberId, plan: DialState): boolean {
     this.#cancel(plan);
-    plan.relayed = this.relay.dial(peer) === 'dialing';
+    plan.relayed = this.#relay.dial(peer) === 'dialing';
     return plan.relayed;
   }
 
@@ -155,7 +157,7 @@ export class BestPathSource implements ChannelSource {
     const plan = this.#plans.get(peer);
     if (!plan) return this.#failed(peer, why);
     plan.direct = false;
-    if (plan.hasOpened && this.relay.has(peer)) return this.#upgradeLater(peer, plan);
+    if (plan.hasOpened && this.#relay.has(peer)) return this.#upgradeLater(peer, plan);
     if (plan.relayed || this.#tryRelay(peer, plan)) return;
     this.#forget(peer);
     this.#failed(peer, why);
@@ -166,7 +168,7 @@ export class BestPathSource implements ChannelSource {
     const plan = this.#plans.get(peer);
     // Close the relayed channel if a direct one has opened meanwhile. Only the dialling side does this: on the
     // answering side, the direct channel may be an old, dead one.
-    if (!plan && isDialer(this.self, peer) && this.direct.has(peer)) return channel.close();
+    if (!plan && isDialer(this.self, peer) && this.#direct.has(peer)) return channel.close();
     if (plan) {
       plan.relayed = false;
       plan.hasOpened = true;
@@ -190,9 +192,9 @@ export class BestPathSource implements ChannelSource {
     this.#cancel(plan);
     const usualPause = pauseAt(meshLimits.upgradePausesMs, plan.upgrades++);
     const pause = Math.max(usualPause, this.#avoidedForMs(peer));
-    plan.timer = this.clock.setTimeout(() => {
-      if (!this.relay.has(peer)) return this.#forget(peer);
-      const mustWait = this.direct.has(peer) || this.#avoidedForMs(peer) > 0;
+    plan.timer = this.#clock.setTimeout(() => {
+      if (!this.#relay.has(peer)) return this.#forget(peer);
+      const mustWait = this.#direct.has(peer) || this.#avoidedForMs(peer) > 0;
       if (mustWait || !this.#tryDirect(peer, plan)) this.#upgradeLater(peer, plan);
     }, pause);
   }
@@ -204,7 +206,7 @@ export class BestPathSource implements ChannelSource {
   }
 
   #cancel(plan: DialState): void {
-    if (plan.timer !== null) this.clock.clear(plan.timer);
+    if (plan.timer !== null) this.#clock.clear(plan.timer);
     plan.timer = null;
   }
 }

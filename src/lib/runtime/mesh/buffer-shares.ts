@@ -7,8 +7,11 @@ import { ByteQueue } from './byte-queue.ts';
 export class BufferShares<Sender> {
   readonly #messages = new ByteQueue<{ readonly sender: Sender; readonly byteLength: number }>();
   readonly #bytes = new Map<Sender, number>();
+  readonly #bufferedAmount: () => number;
 
-  constructor(private readonly bufferedAmount: () => number) {}
+  constructor(bufferedAmount: () => number) {
+    this.#bufferedAmount = bufferedAmount;
+  }
 
   /** Call it for each message, just before the channel gets it. */
   add(sender: Sender, byteLength: number): void {
@@ -24,7 +27,7 @@ export class BufferShares<Sender> {
 
   #forgetSent(): void {
     const messages = this.#messages;
-    const buffered = this.bufferedAmount();
+    const buffered = this.#bufferedAmount();
     while (messages.head !== undefined && messages.bytes - messages.head.byteLength >= buffered) {
       const { sender, byteLength } = messages.head;
       this.#bytes.set(sender, (this.#bytes.get(sender) ?? 0) - byteLength);

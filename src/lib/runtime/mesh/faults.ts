@@ -60,11 +60,10 @@ export class FaultyMesh implements MeshTransport {
   #observers: readonly MemberId[] = [];
   readonly #clock: Clock;
   readonly #random: () => number;
+  readonly #inner: MeshTransport;
 
-  constructor(
-    private readonly inner: MeshTransport,
-    { clock, random }: FaultyMeshOptions,
-  ) {
+  constructor(inner: MeshTransport, { clock, random }: FaultyMeshOptions) {
+    this.#inner = inner;
     this.kind = inner.kind;
     this.self = inner.self;
     this.#clock = clock;
@@ -142,7 +141,7 @@ export class FaultyMesh implements MeshTransport {
   send(to: MemberId, sections: readonly FrameSection[]): SendOutcome {
     const link = this.#links.get(to);
     if (this.#baseDelayMs === 0 && (link === undefined || isQuiet(link))) {
-      return this.inner.send(to, sections);
+      return this.#inner.send(to, sections);
     }
     return this.#sendFaulty(to, sections);
   }
@@ -150,15 +149,15 @@ export class FaultyMesh implements MeshTransport {
   idle(to: MemberId): boolean {
     const link = this.#links.get(to);
     const isCut = link !== undefined && this.#cuts(link, 'trace', 'out');
-    return !isCut && this.inner.idle(to);
+    return !isCut && this.#inner.idle(to);
   }
 
   links(): readonly LinkStatus[] {
-    return this.inner.links();
+    return this.#inner.links();
   }
 
   onSections(receive: (from: MemberId, sections: readonly FrameSection[]) => void): void {
-    this.inner.onSections((from, sections) => {
+    this.#inner.onSections((from, sections) => {
       const link = this.#links.get(from);
       if (!link || !isLinkCut(link.faults, 'in')) return receive(from, sections);
       const passed = sections.filter(({ kind }) => passes(kind) || !this.#cuts(link, kind, 'in'));
@@ -168,12 +167,12 @@ export class FaultyMesh implements MeshTransport {
   }
 
   onLink(changed: (status: LinkStatus) => void): void {
-    this.inner.onLink(changed);
+    this.#inner.onLink(changed);
   }
 
   leave(reason: CloseReason): void {
     for (const link of this.#links.values()) this.#dropInFlight(link);
-    this.inner.leave(reason);
+    this.#inner.leave(reason);
   }
 
   /** Whether a cut of this link drops a section of `kind`. Traces for an observer may cross a partition. */
@@ -206,7 +205,7 @@ export class FaultyMesh implements MeshTransport {
       else this.#sendWithCopy(link, section, now);
     }
     this.#scheduleDelivery(to, link);
-    if (now.length > 0) return this.inner.send(to, now);
+    if (now.length > 0) return this.#inner.send(to, now);
     // The sender cannot tell a lost or delayed section from one that was sent, so the outcome is the same.
     const state = this.#known.get(to)?.state;
     return state === 'up' || state === 'suspect' ? 'queued' : 'no-link';
@@ -257,7 +256,7 @@ export class FaultyMesh implements MeshTransport {
     const due = link.delayed.removeDue(this.#clock.now());
     // If the link was cut while these sections were delayed, they are lost too.
     if (isLinkCut(link.faults, 'out')) link.counters.dropped += due.length;
-    else if (due.length > 0) this.inner.send(to, due);
+    else if (due.length > 0) this.#inner.send(to, due);
     this.#scheduleDelivery(to, link);
   }
 

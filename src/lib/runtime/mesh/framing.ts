@@ -169,8 +169,11 @@ interface AssemblerEvents {
  */
 export class ChunkAssembler {
   #unfinished = new Map<FrameSectionKind, Unfinished>();
+  readonly #events: AssemblerEvents;
 
-  constructor(private readonly events: AssemblerEvents) {}
+  constructor(events: AssemblerEvents) {
+    this.#events = events;
+  }
 
   get bufferedBytes(): number {
     let sum = 0;
@@ -185,7 +188,7 @@ export class ChunkAssembler {
 
   close(): void {
     this.#unfinished.clear();
-    this.events.closed();
+    this.#events.closed();
   }
 
   add(frame: Uint8Array): ChunkAssemblyResult {
@@ -199,7 +202,7 @@ export class ChunkAssembler {
     }
     const { size, received, chunks } = unfinished;
     if (received < size) {
-      this.events.grown();
+      this.#events.grown();
       return { type: 'incomplete' };
     }
     this.#unfinished.delete(kind);

@@ -53,12 +53,18 @@ export class Handshake {
   #proofGood = false;
   #ready = false;
   #timer: TimerHandle;
+  readonly #channel: Channel;
+  readonly #options: HandshakeOptions;
+  readonly #done: (result: HandshakeResult) => void;
 
   constructor(
-    private readonly channel: Channel,
-    private readonly options: HandshakeOptions,
-    private readonly done: (result: HandshakeResult) => void,
+    channel: Channel,
+    options: HandshakeOptions,
+    done: (result: HandshakeResult) => void,
   ) {
+    this.#channel = channel;
+    this.#options = options;
+    this.#done = done;
     this.#begunAt = options.clock.now();
     this.#self = newHandshakeHello(options.signer.publicKey, options);
     this.#timer = this.#limit();
@@ -66,17 +72,19 @@ export class Handshake {
 
   /** Starts the handshake. Frames that arrived early are handled at once, so `done` may run before this returns. */
   begin(hello: 'plain' | 'padded' = 'plain'): void {
-    this.channel.onClose((why) => this.#end({ type: 'closed', why }));
-    this.channel.send(hello === 'padded' ? encodePaddedHello(this.#self) : encodeHello(this.#self));
-    this.channel.onMessage((frame) => this.#receive(frame));
+    this.#channel.onClose((why) => this.#end({ type: 'closed', why }));
+    this.#channel.send(
+      hello === 'padded' ? encodePaddedHello(this.#self) : encodeHello(this.#self),
+    );
+    this.#channel.onMessage((frame) => this.#receive(frame));
   }
 
   get path(): Channel['path'] {
-    return this.channel.path;
+    return this.#channel.path;
   }
 
   get ageMs(): number {
-    return this.options.clock.now() - this.#begunAt;
+    return this.#options.clock.now() - this.#begunAt;
   }
 
   get isHelloOverdue(): boolean {
@@ -87,17 +95,17 @@ export class Handshake {
   abandon(): void {
     if (this.#ended) return;
     this.#finish();
-    this.channel.close();
+    this.#channel.close();
   }
 
   #limit(): TimerHandle {
     const late = (): void => this.#refuse('it did not introduce itself in time');
-    return this.options.clock.setTimeout(late, meshLimits.stepTimeoutMs);
+    return this.#options.clock.setTimeout(late, meshLimits.stepTimeoutMs);
   }
 
   /** Restarts the timeout when the peer's hello or proof arrives, so at most twice. */
   #restartTimer(): void {
-    this.options.clock.clear(this.#timer);
+    this.#options.clock.clear(this.#timer);
     this.#timer = this.#limit();
   }
 
@@ -120,7 +128,7 @@ export class Handshake {
   }
 
   #onBye(reason: CloseReason | null): void {
-    this.channel.close();
+    this.#channel.close();
     this.#end({
       type: 'refused',
       why: `it refused: ${reason ?? 'no reason given'}`,
@@ -131,14 +139,14 @@ export class Handshake {
   #onHello(frame: Uint8Array): void {
     const peer = decodeHello(frame);
     if (peer === null || this.#transcript !== null) return this.#refuse('malformed hello');
-    if (peer.id !== this.channel.peer) {
+    if (peer.id !== this.#channel.peer) {
       return this.#refuse('it is not the member it was introduced as');
     }
-    const admitted = this.options.admits(peer);
+    const admitted = this.#options.admits(peer);
     if (admitted !== true) return this.#refuse(admitted, 'never');
     this.#transcript = {
-      room: this.options.room,
-      binding: this.channel.binding,
+      room: this.#options.room,
+      binding: this.#channel.binding,
       self: this.#self,
       peer,
     };
@@ -147,10 +155,10 @@ export class Handshake {
   }
 
   async #prove(transcript: HandshakeTranscript): Promise<void> {
-    const signature = await this.options.signer.sign(
+    const signature = await this.#options.signer.sign(
       handshakeProofMessage(transcript, this.#self.id),
     );
-    if (!this.#ended) this.channel.send(encodeHandshakeProof(signature));
+    if (!this.#ended) this.#channel.send(encodeHandshakeProof(signature));
   }
 
   async #onProof(frame: Uint8Array): Promise<void> {
@@ -163,14 +171,14 @@ export class Handshake {
     this.#restartTimer();
     const { peer } = transcript;
     const message = handshakeProofMessage(transcript, peer.id);
-    const { isAcceptableKey, verify } = this.options;
+    const { isAcceptableKey, verify } = this.#options;
     // Anybody can sign for a key of small order.
     const good =
       (await isAcceptableKey(peer.publicKey)) && (await verify(peer.publicKey, message, signature));
     if (this.#ended) return;
     if (!good) return this.#refuse('it could not prove its key');
     this.#proofGood = true;
-    this.channel.send(new Uint8Array([frameType.ready]));
+    this.#channel.send(new Uint8Array([frameType.ready]));
     this.#settle();
   }
 
@@ -182,19 +190,19 @@ export class Handshake {
 
   #refuse(why: CloseReason, retry: 'later' | 'never' = 'later'): void {
     if (this.#ended) return;
-    this.channel.send(encodeByeFrame(why));
-    this.channel.close();
+    this.#channel.send(encodeByeFrame(why));
+    this.#channel.close();
     this.#end({ type: 'refused', why, retry });
   }
 
   #end(result: HandshakeResult): void {
     if (this.#ended) return;
     this.#finish();
-    this.done(result);
+    this.#done(result);
   }
 
   #finish(): void {
     this.#ended = true;
-    this.options.clock.clear(this.#timer);
+    this.#options.clock.clear(this.#timer);
   }
 }

@@ -60,7 +60,7 @@ export class PeerLink {
   readonly #outbox: LinkOutbox;
   readonly #assembler: ChunkAssembler;
   readonly #meter: LinkMeter;
-  private readonly clock: Clock;
+  readonly #clock: Clock;
   readonly since: number;
   #receivedAt: number;
   #sentAt: number;
@@ -77,14 +77,20 @@ export class PeerLink {
   #move: Move | null = null;
   /** Whether the peer has switched to the new channel before this side did. */
   #othersMoved = false;
+  readonly member: MeshMember;
+  #channel: Channel;
+  readonly #events: LinkEvents;
 
   constructor(
-    readonly member: MeshMember,
-    private channel: Channel,
+    member: MeshMember,
+    channel: Channel,
     { clock, meter, assemblers }: LinkContext,
-    private readonly events: LinkEvents,
+    events: LinkEvents,
   ) {
-    this.clock = clock;
+    this.member = member;
+    this.#channel = channel;
+    this.#events = events;
+    this.#clock = clock;
     this.#meter = meter;
     this.#assembler = assemblers.create();
     this.#outbox = new LinkOutbox(channel);
@@ -98,7 +104,7 @@ export class PeerLink {
   }
 
   get path(): Channel['path'] {
-    return this.channel.path;
+    return this.#channel.path;
   }
 
   /**
@@ -106,18 +112,18 @@ export class PeerLink {
    * its last frame on the old channel, and frames on the new one wait for that mark.
    */
   moveTo(channel: Channel): void {
-    const from = this.channel;
+    const from = this.#channel;
     this.#endMove();
-    const timer = this.clock.setTimeout(() => this.#endMove(), meshLimits.moveTimeoutMs);
+    const timer = this.#clock.setTimeout(() => this.#endMove(), meshLimits.moveTimeoutMs);
     this.#move = { from, held: [], heldBytes: 0, timer };
-    this.channel = channel;
+    this.#channel = channel;
     from.onClose(() => this.#endMove());
     channel.onClose((why) => this.#end('failed', why));
     channel.onMessage((frame) => this.#hold(frame));
     from.send(new Uint8Array([frameType.moved]));
     this.#outbox.moveTo(channel);
     if (this.#othersMoved) this.#endMove();
-    this.events.changed();
+    this.#events.changed();
   }
 
   get state(): 'up' | 'suspect' | 'ended' {
@@ -126,7 +132,7 @@ export class PeerLink {
 
   /** Milliseconds since the last frame came. */
   get silentMs(): number {
-    return this.clock.now() - this.#receivedAt;
+    return this.#clock.now() - this.#receivedAt;
   }
 
   /** Whether the network stack at the other end answers while its page is silent. */
@@ -178,7 +184,7 @@ export class PeerLink {
       this.#oversized++;
       return 'no-link';
     }
-    this.#sentAt = this.clock.now();
+    this.#sentAt = this.#clock.now();
     let outcome: SendOutcome = 'queued';
     for (const lane of sectionLanes) {
       const mine = only(sections, lane);
@@ -194,7 +200,7 @@ export class PeerLink {
 
   /** Sends a ping, and returns its sequence number. */
   ping(): number {
-    this.#sentAt = this.clock.now();
+    this.#sentAt = this.#clock.now();
     const id = this.#roundTrip.ask();
     this.#outbox.pushControl(encodePingPong('ping', id));
     return id;
@@ -214,24 +220,24 @@ export class PeerLink {
   /** Checks for silence and sends heartbeats. Call it every {@link meshLimits.tickMs}. */
   tick({ timing, size }: LinkTick): void {
     if (this.#state === 'ended') return;
-    const now = this.clock.now();
+    const now = this.#clock.now();
     // This page slept, so do not blame the peer for the silence: its frames may still be queued.
     if (timing === 'late') this.#receivedAt = now;
     const silent = now - this.#receivedAt;
-    if (this.#isSilent) this.#liveness.poll(this.channel);
+    if (this.#isSilent) this.#liveness.poll(this.#channel);
     const silenceMsMax = this.#liveness.isAlive ? meshLimits.asleepMsMax : meshLimits.downAfterMs;
     if (silent >= silenceMsMax) {
-      this.channel.close();
+      this.#channel.close();
       return this.#end('failed', `silent for ${Math.round(silent / 1000)} s`);
     }
     if (silent >= meshLimits.suspectAfterMs && this.#state === 'up') {
       this.#state = 'suspect';
       this.#stalledAt = this.#receivedAt + meshLimits.stalledAfterMs;
-      this.events.changed();
+      this.#events.changed();
     }
     if (this.#state === 'suspect' && now >= this.#stalledAt) {
       this.#stalledAt = now + meshLimits.stalledAfterMs;
-      this.events.stalled();
+      this.#events.stalled();
     }
     this.#heartbeatMs = meshLimits.heartbeatMs[size];
     const quiet = now - this.#sentAt >= this.#heartbeatMs;
@@ -245,20 +251,20 @@ export class PeerLink {
   leave(reason: CloseReason): void {
     if (this.#state === 'ended') return;
     this.#close();
-    this.channel.send(encodeByeFrame(reason));
-    this.channel.close();
+    this.#channel.send(encodeByeFrame(reason));
+    this.#channel.close();
   }
 
   /** Closes without a bye, because another link has taken its place. No event follows. */
   abandon(): void {
     if (this.#state === 'ended') return;
     this.#close();
-    this.channel.close();
+    this.#channel.close();
   }
 
   /** Times the link at the first sign of a delay, so that a leader's timeouts stretch before it gives up. */
   #pingIfUnanswered(): void {
-    const now = this.clock.now();
+    const now = this.#clock.now();
     const since = (this.#unansweredSince ??= now);
     if (now - since >= meshLimits.unansweredMs && !this.#roundTrip.isMeasuring) this.ping();
   }
@@ -277,7 +283,7 @@ export class PeerLink {
     if (move === null) return;
     this.#move = null;
     this.#othersMoved = false;
-    this.clock.clear(move.timer);
+    this.#clock.clear(move.timer);
     move.from.close();
     for (const frame of move.held) this.#receive(frame);
   }
@@ -285,11 +291,11 @@ export class PeerLink {
   #receive(frame: Uint8Array): void {
     if (this.#state === 'ended') return;
     this.receivedFrames++;
-    this.#receivedAt = this.clock.now();
+    this.#receivedAt = this.#clock.now();
     this.#unansweredSince = null;
     if (this.#state === 'suspect') {
       this.#state = 'up';
-      this.events.changed();
+      this.#events.changed();
     }
     const { id } = this.member;
     if (frame.byteLength <= meshLimits.frameBytesMax) {
@@ -306,19 +312,19 @@ export class PeerLink {
     switch (frame[0]) {
       case frameType.sections: {
         const sections = unpackSections(frame);
-        if (sections !== null) this.events.sections(sections);
+        if (sections !== null) this.#events.sections(sections);
         return sections !== null;
       }
       case frameType.chunk: {
         const assembly = this.#assembler.add(frame);
-        if (assembly.type === 'section') this.events.sections([assembly.section]);
+        if (assembly.type === 'section') this.#events.sections([assembly.section]);
         return assembly.type !== 'malformed';
       }
       case frameType.ping: {
         const id = decodePingId(frame);
         if (id === null) return false;
         // The pong counts as our heartbeat, so only one side of an idle link sends pings.
-        this.#sentAt = this.clock.now();
+        this.#sentAt = this.#clock.now();
         this.#outbox.pushControl(encodePingPong('pong', id));
         return true;
       }
@@ -334,7 +340,7 @@ export class PeerLink {
       case frameType.bye: {
         const reason = decodeByeReason(frame);
         if (reason === null) return false;
-        this.channel.close();
+        this.#channel.close();
         this.#end('said-bye', reason);
         return true;
       }
@@ -352,7 +358,7 @@ export class PeerLink {
   #end(how: 'failed' | 'said-bye', why: string): void {
     if (this.#state === 'ended') return;
     this.#close();
-    this.events.ended(how, why);
+    this.#events.ended(how, why);
   }
 }
 

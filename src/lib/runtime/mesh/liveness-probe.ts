@@ -7,12 +7,15 @@ export class LivenessProbe {
   #count: number | null = null;
   #answeredAt = -Infinity;
   #isPolling = false;
+  readonly #clock: Clock;
 
-  constructor(private readonly clock: Clock) {}
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
 
   /** Whether the peer's count of ICE responses has grown within the last {@link meshLimits.livenessFreshMs}. */
   get isAlive(): boolean {
-    return this.clock.now() - this.#answeredAt < meshLimits.livenessFreshMs;
+    return this.#clock.now() - this.#answeredAt < meshLimits.livenessFreshMs;
   }
 
   /** Reads the channel's count of ICE responses. `isAlive` needs two readings, some seconds apart. */
@@ -22,7 +25,7 @@ export class LivenessProbe {
     void channel.iceResponses().then((count) => {
       this.#isPolling = false;
       if (count === null) return;
-      if (this.#count !== null && count > this.#count) this.#answeredAt = this.clock.now();
+      if (this.#count !== null && count > this.#count) this.#answeredAt = this.#clock.now();
       this.#count = count;
     });
   }

@@ -14,11 +14,13 @@ class LoopbackChannel implements Channel {
   #notifyBelow = 0;
   #drained: () => void = () => undefined;
   #closed: ((why: string) => void) | null = null;
+  readonly peer: MemberId;
+  readonly #hub: LoopbackHub;
 
-  constructor(
-    readonly peer: MemberId,
-    private readonly hub: LoopbackHub,
-  ) {}
+  constructor(peer: MemberId, hub: LoopbackHub) {
+    this.peer = peer;
+    this.#hub = hub;
+  }
 
   static pair(a: MemberId, b: MemberId, hub: LoopbackHub): [LoopbackChannel, LoopbackChannel] {
     const atA = new LoopbackChannel(b, hub);
@@ -34,7 +36,7 @@ class LoopbackChannel implements Channel {
     // Read the size now: the receiver may transfer the buffer to a worker, and its length is then 0.
     const size = bytes.byteLength;
     this.bufferedAmount += size;
-    this.hub.later(() => {
+    this.#hub.later(() => {
       const before = this.bufferedAmount;
       this.bufferedAmount -= size;
       if (other.#other !== null) other.#inbox.receive(bytes);
@@ -65,14 +67,14 @@ class LoopbackChannel implements Channel {
   close(): void {
     const other = this.#other;
     this.#other = null;
-    if (other !== null) this.hub.later(() => other.#fail('the other side closed the channel'));
+    if (other !== null) this.#hub.later(() => other.#fail('the other side closed the channel'));
   }
 
   /** Ends both sides, like a dead network. */
   sever(): void {
     const other = this.#other;
     this.#fail('the channel failed');
-    if (other !== null) this.hub.later(() => other.#fail('the channel failed'));
+    if (other !== null) this.#hub.later(() => other.#fail('the channel failed'));
   }
 
   #fail(why: string): void {
@@ -87,24 +89,26 @@ class LoopbackSource implements ChannelSource {
   #opened: (channel: Channel) => void = () => undefined;
   #dialRequested: (peer: MemberId) => void = () => undefined;
   #channels = new Set<LoopbackChannel>();
+  readonly self: MemberId;
+  readonly #hub: LoopbackHub;
 
-  constructor(
-    readonly self: MemberId,
-    private readonly hub: LoopbackHub,
-  ) {}
+  constructor(self: MemberId, hub: LoopbackHub) {
+    this.self = self;
+    this.#hub = hub;
+  }
 
   dial(peer: MemberId): 'dialing' | 'unreachable' {
-    const other = this.hub.member(peer);
+    const other = this.#hub.member(peer);
     if (other === undefined || other === this) return 'unreachable';
-    const [mine, theirs] = LoopbackChannel.pair(this.self, peer, this.hub);
-    this.hub.later(() => other.#open(theirs));
-    this.hub.later(() => this.#open(mine));
+    const [mine, theirs] = LoopbackChannel.pair(this.self, peer, this.#hub);
+    this.#hub.later(() => other.#open(theirs));
+    this.#hub.later(() => this.#open(mine));
     return 'dialing';
   }
 
   requestDial(peer: MemberId): void {
-    const other = this.hub.member(peer);
-    if (other !== undefined) this.hub.later(() => other.#dialRequested(this.self));
+    const other = this.#hub.member(peer);
+    if (other !== undefined) this.#hub.later(() => other.#dialRequested(this.self));
   }
 
   onDialRequest(dialRequested: (peer: MemberId) => void): void {
@@ -133,7 +137,7 @@ class LoopbackSource implements ChannelSource {
   }
 
   close(): void {
-    this.hub.forget(this);
+    this.#hub.forget(this);
     for (const channel of this.#channels) channel.close();
     this.#channels.clear();
   }

@@ -51,8 +51,10 @@ export class Mesh implements MeshTransport {
   #watchers: ((status: LinkStatus) => void)[] = [];
   readonly #assemblers = new ChunkAssemblerPool();
   #left = false;
+  readonly #options: MeshOptions;
 
-  constructor(private readonly options: MeshOptions) {
+  constructor(options: MeshOptions) {
+    this.#options = options;
     const { source, signer } = options;
     this.kind = source.kind;
     this.self = source.self;
@@ -129,7 +131,7 @@ export class Mesh implements MeshTransport {
     if (this.#left) return;
     this.#left = true;
     for (const peer of this.#peers.values()) peer.leave(reason);
-    this.options.source.close();
+    this.#options.source.close();
   }
 
   #peer(id: MemberId): MeshPeer | undefined {
@@ -149,8 +151,8 @@ export class Mesh implements MeshTransport {
   }
 
   #context(): MeshPeerContext {
-    const { source, room, signer, verify, incarnation, clock, timeoutClock } = this.options;
-    const { meter = unlimitedLinkMeter } = this.options;
+    const { source, room, signer, verify, incarnation, clock, timeoutClock } = this.#options;
+    const { meter = unlimitedLinkMeter } = this.#options;
     return {
       source,
       meter,
@@ -159,13 +161,13 @@ export class Mesh implements MeshTransport {
         room,
         signer,
         verify,
-        isAcceptableKey: this.options.isAcceptableKey,
+        isAcceptableKey: this.#options.isAcceptableKey,
         incarnation,
         clock: timeoutClock,
-        admits: this.options.admits ?? (() => true),
+        admits: this.#options.admits ?? (() => true),
       },
       clock,
-      random: this.options.random,
+      random: this.#options.random,
       sections: (from, sections) => {
         const own = sections.filter(({ kind }) => kind !== 'carried');
         for (const { kind, bytes } of sections) {
@@ -182,7 +184,7 @@ export class Mesh implements MeshTransport {
   }
 
   #tickLater(): void {
-    const { clock } = this.options;
+    const { clock } = this.#options;
     const due = clock.now() + meshLimits.tickMs;
     const tick = (): void => {
       if (this.#left) return;

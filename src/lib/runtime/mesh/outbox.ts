@@ -35,28 +35,30 @@ export class LinkOutbox {
     carried: new ByteQueue(),
     trace: new ByteQueue(),
   };
-  readonly #shares = new BufferShares<Lane>(() => this.channel.bufferedAmount);
+  readonly #shares = new BufferShares<Lane>(() => this.#channel.bufferedAmount);
   /** Sum of the bytes of the queues. */
   #waitingBytes = 0;
   sentFrames = 0;
   /** Frames dropped because a queue was full. */
   droppedFrames = 0;
+  #channel: Channel;
 
-  constructor(private channel: Channel) {
+  constructor(channel: Channel) {
+    this.#channel = channel;
     channel.onDrain(() => this.pump());
   }
 
   /** Sends everything that is queued, and all later frames, on `channel`. */
   moveTo(channel: Channel): void {
-    this.channel.onDrain(() => undefined);
-    this.channel = channel;
+    this.#channel.onDrain(() => undefined);
+    this.#channel = channel;
     channel.onDrain(() => this.pump());
     this.pump();
   }
 
   /** Bytes queued here and in the channel. */
   get bufferedBytes(): number {
-    return this.#waitingBytes + this.channel.bufferedAmount;
+    return this.#waitingBytes + this.#channel.bufferedAmount;
   }
 
   /** Whether a trace would be sent at once. */
@@ -104,7 +106,7 @@ export class LinkOutbox {
       }
     }
     // Refill when half of the buffer has left, so that it does not run empty while frames wait.
-    if (this.#waitingBytes > 0) this.channel.notifyBelow(this.channel.bufferedAmount >>> 1);
+    if (this.#waitingBytes > 0) this.#channel.notifyBelow(this.#channel.bufferedAmount >>> 1);
   }
 
   #isWindowOpen(lane: Lane): boolean {
@@ -114,6 +116,6 @@ export class LinkOutbox {
   #send(lane: Lane, frame: Bytes): void {
     this.sentFrames++;
     this.#shares.add(lane, frame.byteLength);
-    this.channel.send(frame);
+    this.#channel.send(frame);
   }
 }

@@ -52,11 +52,13 @@ export class MeshPeer {
   #emittedAnswers = false;
   /** Counters of closed links. */
   #past = { sentFrames: 0, receivedFrames: 0, badFrames: 0, droppedFrames: 0 };
+  readonly id: MemberId;
+  readonly #context: MeshPeerContext;
 
-  constructor(
-    readonly id: MemberId,
-    private readonly context: MeshPeerContext,
-  ) {}
+  constructor(id: MemberId, context: MeshPeerContext) {
+    this.id = id;
+    this.#context = context;
+  }
 
   /** The identity that the peer proved in its last handshake; `null` before the first. */
   get member(): MeshMember | null {
@@ -93,7 +95,7 @@ export class MeshPeer {
     const isTooSoon = this.#now() - this.#stallReportedAt < meshLimits.stallProbeMs;
     if (isTooSoon || this.isForgettable) return;
     this.#stallReportedAt = this.#now();
-    const { source, handshake } = this.context;
+    const { source, handshake } = this.#context;
     if (!this.#dials()) return source.reportStall?.(this.id);
     const link = this.#link;
     if (link === null || !usesWebRtc(link)) return;
@@ -112,7 +114,7 @@ export class MeshPeer {
       if (this.#present) this.#dialAnew();
       return;
     }
-    const timeoutClock = this.context.handshake.clock;
+    const timeoutClock = this.#context.handshake.clock;
     if (link === null) return this.#probeDial(timeoutClock);
     const usualMs = mayBeFar(link.path) ? (link.usualRoundTripMs ?? 0) : 0;
     link.probe(timeoutClock, meshLimits.probeMs + usualMs, () => {
@@ -125,7 +127,7 @@ export class MeshPeer {
    * always restarted its dials, none would finish.
    */
   #probeDial(timeoutClock: Clock): void {
-    const { source } = this.context;
+    const { source } = this.#context;
     const dialledAt = this.#dialledAt;
     const steppedAt = source.steppedAt?.(this.id);
     timeoutClock.setTimeout(() => {
@@ -150,7 +152,7 @@ export class MeshPeer {
     this.#cancelRedial();
     this.#handshake?.abandon();
     const options = {
-      ...this.context.handshake,
+      ...this.#context.handshake,
       admits: (member: MeshMember) => this.#admits(member),
     };
     this.#handshake = new Handshake(channel, options, (result) =>
@@ -211,7 +213,7 @@ export class MeshPeer {
       receivedFrames: past.receivedFrames + (link?.receivedFrames ?? 0),
       badFrames: past.badFrames + (link?.badFrames ?? 0),
       droppedFrames: past.droppedFrames + (link?.droppedFrames ?? 0),
-      connections: this.context.source.connections(this.id),
+      connections: this.#context.source.connections(this.id),
     };
   }
 
@@ -228,7 +230,7 @@ export class MeshPeer {
 
   #admits(member: MeshMember): true | CloseReason {
     if (member.incarnation < this.#incarnation) return 'a newer page of this member is linked';
-    return this.context.handshake.admits(member);
+    return this.#context.handshake.admits(member);
   }
 
   #onHandshake(channel: Channel, result: HandshakeResult): void {
@@ -238,7 +240,7 @@ export class MeshPeer {
       if (result.type === 'refused' && result.retry === 'never') this.#present = false;
       // A single channel that closes says nothing about the path: the peer may have reloaded.
       const isPathSuspect = hasStalled || (result.type === 'closed' && this.#failures > 1);
-      if (isPathSuspect && usesWebRtc(channel)) this.context.source.avoidDirect?.(this.id);
+      if (isPathSuspect && usesWebRtc(channel)) this.#context.source.avoidDirect?.(this.id);
       return this.#failed(result.why);
     }
     const { member } = result;
@@ -252,11 +254,11 @@ export class MeshPeer {
     this.#member = member;
     // A working link proves that the peer is present, whatever the server says.
     this.#present = true;
-    this.#link = new PeerLink(member, channel, this.context, {
-      sections: (sections) => this.context.sections(this.id, sections),
+    this.#link = new PeerLink(member, channel, this.#context, {
+      sections: (sections) => this.#context.sections(this.id, sections),
       changed: () => this.#emitStatus(),
       stalled: () => {
-        if (this.#link && usesWebRtc(this.#link)) this.context.source.reportStall?.(this.id);
+        if (this.#link && usesWebRtc(this.#link)) this.#context.source.reportStall?.(this.id);
       },
       ended: (how, why) => this.#ended(how, why),
     });
@@ -281,7 +283,7 @@ export class MeshPeer {
   }
 
   #dials(): boolean {
-    return isDialer(this.context.source.self, this.id);
+    return isDialer(this.#context.source.self, this.id);
   }
 
   /** Dials even if there is a link, but not during a handshake or right after another dial. */
@@ -295,14 +297,14 @@ export class MeshPeer {
     this.#cancelRedial();
     if (!this.#dials()) return this.#requestDial();
     this.#dialledAt = this.#now();
-    if (this.context.source.dial(this.id) === 'unreachable') {
+    if (this.#context.source.dial(this.id) === 'unreachable') {
       this.dialFailed('nobody can introduce us now');
     }
   }
 
   /** Asks the peer to dial, with a timeout: the request may be lost, or the peer may believe that we have left. */
   #requestDial(): void {
-    const { source, clock } = this.context;
+    const { source, clock } = this.#context;
     source.requestDial(this.id);
     if (this.#link !== null) return;
     const wait = (steppedAt: number | undefined): void => {
@@ -323,8 +325,9 @@ export class MeshPeer {
     const doubled = meshLimits.redialFirstMs * 2 ** Math.min(this.#failures - 1, 10);
     const longest = meshLimits.redialMaxMs;
     const pause =
-      (this.#dials() ? Math.min(longest, doubled) : longest) * (0.75 + 0.5 * this.context.random());
-    this.#redial = this.context.clock.setTimeout(() => {
+      (this.#dials() ? Math.min(longest, doubled) : longest) *
+      (0.75 + 0.5 * this.#context.random());
+    this.#redial = this.#context.clock.setTimeout(() => {
       this.#redial = null;
       if (!this.#isConnecting) this.#dial();
       this.#emitStatus();
@@ -344,7 +347,7 @@ export class MeshPeer {
   }
 
   #cancelRedial(): void {
-    if (this.#redial !== null) this.context.clock.clear(this.#redial);
+    if (this.#redial !== null) this.#context.clock.clear(this.#redial);
     this.#redial = null;
   }
 
@@ -359,11 +362,11 @@ export class MeshPeer {
     if (state === this.#emittedState && !moved && (!answers || this.#emittedAnswers)) return;
     this.#emittedState = state;
     this.#emittedAnswers = answers;
-    this.context.changed(this.status());
+    this.#context.changed(this.status());
   }
 
   #now(): number {
-    return this.context.clock.now();
+    return this.#context.clock.now();
   }
 }
 

@@ -14,8 +14,10 @@ export class RoundTripMeter {
   #measuredAt: number;
   /** The latest round-trip times, the newest last. */
   #samples: readonly number[] = [];
+  readonly #clock: Clock;
 
-  constructor(private readonly clock: Clock) {
+  constructor(clock: Clock) {
+    this.#clock = clock;
     this.#measuredAt = clock.now();
   }
 
@@ -36,7 +38,7 @@ export class RoundTripMeter {
 
   /** How long the timed ping has waited for its pong; 0 if there is none. */
   get pingAgeMs(): number {
-    return this.#ping ? this.clock.now() - this.#ping.at : 0;
+    return this.#ping ? this.#clock.now() - this.#ping.at : 0;
   }
 
   /** Whether it is time to measure again, in a room of this size. */
@@ -46,13 +48,13 @@ export class RoundTripMeter {
     // The first measurement waits too: when a room starts, its links have more important things to send.
     const everyMs =
       ms === null ? heartbeatMs.small : roundTripEveryMs[ms > slowRoundTripMs ? 'small' : size];
-    return this.clock.now() - this.#measuredAt >= everyMs && !this.isMeasuring;
+    return this.#clock.now() - this.#measuredAt >= everyMs && !this.isMeasuring;
   }
 
   /** Notes that a ping is sent. Returns its number. */
   ask(): number {
     const id = ++this.#asked >>> 0;
-    this.#askedAt = this.clock.now();
+    this.#askedAt = this.#clock.now();
     this.#ping ??= { id, at: this.#askedAt };
     return id;
   }
@@ -67,13 +69,13 @@ export class RoundTripMeter {
     // Pongs come in order, so the timed one is lost.
     if (this.#ping && this.#ping.id < id && id <= this.#asked) this.#ping = null;
     if (this.#ping?.id !== id) return;
-    this.#measuredAt = this.clock.now();
+    this.#measuredAt = this.#clock.now();
     this.#samples = [...this.#samples, this.#measuredAt - this.#ping.at].slice(-samplesMax);
     this.#ping = null;
   }
 
   /** Whether a timed ping still awaits its pong. After a long wait another ping is due, which shows if that one is lost. */
   get isMeasuring(): boolean {
-    return this.#ping !== null && this.clock.now() - this.#askedAt <= meshLimits.downAfterMs;
+    return this.#ping !== null && this.#clock.now() - this.#askedAt <= meshLimits.downAfterMs;
   }
 }

@@ -5,60 +5,64 @@ import type { Channel, ChannelSource } from './channel.ts';
 export class RoutingChannelSource implements ChannelSource {
   readonly kind = 'tabs';
   readonly self: MemberId;
+  readonly #sources: readonly [ChannelSource, ...ChannelSource[]];
+  readonly #to: (peer: MemberId) => ChannelSource;
 
   /** @param to returns the source that leads to a peer now */
   constructor(
-    private readonly sources: readonly [ChannelSource, ...ChannelSource[]],
-    private readonly to: (peer: MemberId) => ChannelSource,
+    sources: readonly [ChannelSource, ...ChannelSource[]],
+    to: (peer: MemberId) => ChannelSource,
   ) {
+    this.#sources = sources;
+    this.#to = to;
     this.self = sources[0].self;
   }
 
   dial(peer: MemberId): 'dialing' | 'unreachable' {
-    return this.to(peer).dial(peer);
+    return this.#to(peer).dial(peer);
   }
 
   requestDial(peer: MemberId): void {
-    this.to(peer).requestDial(peer);
+    this.#to(peer).requestDial(peer);
   }
 
   onDialRequest(dialRequested: (peer: MemberId) => void): void {
-    for (const source of this.sources) source.onDialRequest(dialRequested);
+    for (const source of this.#sources) source.onDialRequest(dialRequested);
   }
 
   onChannel(opened: (channel: Channel) => void): void {
-    for (const source of this.sources) source.onChannel(opened);
+    for (const source of this.#sources) source.onChannel(opened);
   }
 
   onFailed(failed: (peer: MemberId, why: string) => void): void {
-    for (const source of this.sources) source.onFailed(failed);
+    for (const source of this.#sources) source.onFailed(failed);
   }
 
   steppedAt(peer: MemberId): number {
-    return this.to(peer).steppedAt?.(peer) ?? -Infinity;
+    return this.#to(peer).steppedAt?.(peer) ?? -Infinity;
   }
 
   reportStall(peer: MemberId): void {
-    this.to(peer).reportStall?.(peer);
+    this.#to(peer).reportStall?.(peer);
   }
 
   onStallReport(reported: (peer: MemberId) => void): void {
-    for (const source of this.sources) source.onStallReport?.(reported);
+    for (const source of this.#sources) source.onStallReport?.(reported);
   }
 
   avoidDirect(peer: MemberId): void {
-    this.to(peer).avoidDirect?.(peer);
+    this.#to(peer).avoidDirect?.(peer);
   }
 
   has(peer: MemberId): boolean {
-    return this.to(peer).has(peer);
+    return this.#to(peer).has(peer);
   }
 
   connections(peer: MemberId): number {
-    return this.to(peer).connections(peer);
+    return this.#to(peer).connections(peer);
   }
 
   close(): void {
-    for (const source of this.sources) source.close();
+    for (const source of this.#sources) source.close();
   }
 }

@@ -42,8 +42,11 @@ export const attackNames = Object.keys(attacks) as AttackName[];
 export class HostileScript {
   readonly #keys: HostileKey[] = [];
   #made = 0;
+  readonly #room: ScriptedRoomAddress;
 
-  constructor(private readonly room: ScriptedRoomAddress) {}
+  constructor(room: ScriptedRoomAddress) {
+    this.#room = room;
+  }
 
   /** Resolves when the host has welcomed all of them. */
   async enter(count: number): Promise<void> {
@@ -74,7 +77,7 @@ export class HostileScript {
   async #add(count: number): Promise<void> {
     for (let i = 0; i < count; i++) {
       const name = `A key of one script ${String(++this.#made).padStart(4, '0')}`;
-      this.#keys.push(await HostileKey.enter(this.room, name));
+      this.#keys.push(await HostileKey.enter(this.#room, name));
     }
   }
 }

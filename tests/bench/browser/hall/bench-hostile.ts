@@ -50,11 +50,13 @@ async function withWallPercent(devTools: CDPSession, act: () => Promise<ResultRo
 /** The honest guests of one lecture. */
 class Students {
   #asked = 0;
+  private readonly lecture: LectureTabs;
+  private readonly scripts: readonly ScriptedGuest[];
 
-  constructor(
-    private readonly lecture: LectureTabs,
-    private readonly scripts: readonly ScriptedGuest[],
-  ) {}
+  constructor(lecture: LectureTabs, scripts: readonly ScriptedGuest[]) {
+    this.lecture = lecture;
+    this.scripts = scripts;
+  }
 
   /** That of the open question; 0 without one. */
   get turn(): number {

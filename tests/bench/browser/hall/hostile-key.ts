@@ -19,11 +19,12 @@ export class HostileKey {
   /** The `hello` whose `welcome` it waits for. */
   #hello: Uint8Array | null = null;
   #seal: GuestCipher | null = null;
+  readonly #room: ScriptedRoomAddress;
+  readonly #scripted: ScriptedConnection;
 
-  private constructor(
-    private readonly room: ScriptedRoomAddress,
-    private readonly scripted: ScriptedConnection,
-  ) {
+  private constructor(room: ScriptedRoomAddress, scripted: ScriptedConnection) {
+    this.#room = room;
+    this.#scripted = scripted;
     scripted.connection.on(({ type }) => type === 'inHall' && this.#shakeHands());
     scripted.connection.onHallFrame((_from, frame) => void this.#onFrame(frame));
     scripted.enter();
@@ -50,19 +51,19 @@ export class HostileKey {
   }
 
   #sendFrame(frame: Uint8Array<ArrayBuffer>): void {
-    this.scripted.connection.relay(this.room.founder, frame);
+    this.#scripted.connection.relay(this.#room.founder, frame);
   }
 
   leave(): void {
-    this.scripted.connection.close();
+    this.#scripted.connection.close();
   }
 
   async #onFrame(frame: Uint8Array): Promise<void> {
     const hello = this.#hello;
     if (!hello || frame[0] !== hallFrameKinds.welcome) return;
-    const agree = browserThreadPlatform.crypto.createAgree(this.scripted.identity.secretKey);
+    const agree = browserThreadPlatform.crypto.createAgree(this.#scripted.identity.secretKey);
     const secret = await agree(hostKeyInWelcome(frame));
-    const opened = secret && openWelcome({ hello, secret, room: this.room.code }, frame);
+    const opened = secret && openWelcome({ hello, secret, room: this.#room.code }, frame);
     if (!opened) return;
     this.#hello = null;
     this.#seal = opened.seal;

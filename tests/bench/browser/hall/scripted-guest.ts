@@ -27,18 +27,20 @@ export class ScriptedGuest {
   readonly askedAt = new Map<string, number>();
   readonly #store = memoryStore();
   #guest: HallGuest<HallView> | null = null;
+  readonly #room: ScriptedRoomAddress;
+  readonly #scripted: ScriptedConnection;
 
-  private constructor(
-    private readonly room: ScriptedRoomAddress,
-    private readonly scripted: ScriptedConnection,
-  ) {}
+  private constructor(room: ScriptedRoomAddress, scripted: ScriptedConnection) {
+    this.#room = room;
+    this.#scripted = scripted;
+  }
 
   static async create(room: ScriptedRoomAddress, name: string): Promise<ScriptedGuest> {
     return new ScriptedGuest(room, await openScriptedConnection(name, room));
   }
 
   get id(): MemberId {
-    return this.scripted.identity.id;
+    return this.#scripted.identity.id;
   }
 
   /** `null` while it is away. */
@@ -53,8 +55,8 @@ export class ScriptedGuest {
 
   /** Enters, or comes back as after a reload: with its key and its stored records. */
   enter(): void {
-    const { connection, identity } = this.scripted;
-    const { code, founder } = this.room;
+    const { connection, identity } = this.#scripted;
+    const { code, founder } = this.#room;
     const { crypto } = browserThreadPlatform;
     const guest = new HallGuest({
       connection,
@@ -66,7 +68,7 @@ export class ScriptedGuest {
     });
     guest.onChange(() => this.#note(guest.state));
     this.#guest = guest;
-    if (this.inAt === null) this.scripted.enter();
+    if (this.inAt === null) this.#scripted.enter();
     else connection.enter({ type: 'resume', code, founder });
   }
 
@@ -74,7 +76,7 @@ export class ScriptedGuest {
   leave(): void {
     this.#guest?.close();
     this.#guest = null;
-    this.scripted.connection.close();
+    this.#scripted.connection.close();
   }
 
   /** Returns whether it has this question, and so has voted. */

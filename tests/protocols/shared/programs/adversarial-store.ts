@@ -60,8 +60,11 @@ export class AdversarialStore {
   onExecuted: (command: ProgramCommand | OverwriteCommand, result: Result) => void = () =>
     undefined;
   readonly devices: StoreClientDevice[] = [];
+  readonly world: RandomScheduler;
 
-  constructor(readonly world: RandomScheduler) {}
+  constructor(world: RandomScheduler) {
+    this.world = world;
+  }
 
   /** Sends from a device that is in `epoch`. */
   send(epoch: number, ...[command, answer]: Parameters<ProgramDevice['send']>): void {

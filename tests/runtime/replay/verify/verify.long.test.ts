@@ -269,13 +269,7 @@ if (isFullSize) {
     function run(lines: readonly string[] | null) {
       const file = join(folder, 'trace.ndjson');
       if (lines) writeFileSync(file, lines.join('\n'));
-      const args = [
-        '--import',
-        '@oxc-node/core/register',
-        'src/cli/synod.ts',
-        'verify',
-        lines ? file : join(folder, 'none'),
-      ];
+      const args = ['src/cli/synod.ts', 'verify', lines ? file : join(folder, 'none')];
       return spawnSync(process.execPath, args, { encoding: 'utf8' });
     }
 

@@ -42,18 +42,22 @@ export class RelayChannel implements Channel {
   #notifyBelow = 0;
   #drained: () => void = () => undefined;
   #closed: (why: string) => void = () => undefined;
+  readonly #seal: RelayCipher;
+  readonly #callbacks: RelayChannelCallbacks;
 
   constructor(
     { peer, path }: { readonly peer: MemberId; readonly path: RelayedPath },
-    private readonly seal: RelayCipher,
-    private readonly callbacks: RelayChannelCallbacks,
+    seal: RelayCipher,
+    callbacks: RelayChannelCallbacks,
   ) {
+    this.#seal = seal;
+    this.#callbacks = callbacks;
     this.peer = peer;
     this.path = path;
   }
 
   get binding(): string {
-    return this.seal.binding;
+    return this.#seal.binding;
   }
 
   /** Bytes that the other end has not acknowledged. Small amounts do not count: they may have arrived long ago. */
@@ -94,7 +98,7 @@ export class RelayChannel implements Channel {
   /** Decrypts and handles a frame from the relay. */
   receive(sealed: Uint8Array): void {
     if (this.#state === 'closed') return;
-    const plain = this.seal.open(sealed);
+    const plain = this.#seal.open(sealed);
     if (plain === null) return this.fail('a frame was changed, lost or repeated on its way');
     switch (plain[0]) {
       case kind.frame:
@@ -142,7 +146,7 @@ export class RelayChannel implements Channel {
     const plain = new Uint8Array(1 + body.byteLength);
     plain[0] = what;
     plain.set(body, 1);
-    this.callbacks.send(this.seal.seal(plain));
+    this.#callbacks.send(this.#seal.seal(plain));
   }
 
   #onFrame(frame: Uint8Array): void {
@@ -175,6 +179,6 @@ export class RelayChannel implements Channel {
     this.#state = 'closed';
     this.#waiting = [];
     this.#waitingBytes = 0;
-    this.callbacks.over();
+    this.#callbacks.over();
   }
 }

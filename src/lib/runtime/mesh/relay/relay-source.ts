@@ -45,13 +45,16 @@ export class RelaySource implements ChannelSource {
   readonly #stop: readonly (() => void)[];
   /** The number of frames that matched no channel, or that their sender was not allowed to send. */
   badFrames = 0;
+  readonly self: MemberId;
+  readonly #server: FrameRelay;
+  readonly #clock: Clock;
+  readonly #path: RelayedPath;
 
-  constructor(
-    readonly self: MemberId,
-    private readonly server: FrameRelay,
-    private readonly clock: Clock,
-    private readonly path: RelayedPath = 'relayed',
-  ) {
+  constructor(self: MemberId, server: FrameRelay, clock: Clock, path: RelayedPath = 'relayed') {
+    this.self = self;
+    this.#server = server;
+    this.#clock = clock;
+    this.#path = path;
     this.#offers = new OfferRateLimiter(clock);
     this.#stop = [
       server.onRelayed((from, bytes) => this.#receive(from, bytes)),
@@ -63,22 +66,22 @@ export class RelaySource implements ChannelSource {
   }
 
   dial(peer: MemberId): 'dialing' | 'unreachable' {
-    if (!this.server.connected) return 'unreachable';
+    if (!this.#server.connected) return 'unreachable';
     this.#drop(peer);
     const keys = newRelayKeyPair();
     const id = newId();
     this.#entry.set(peer, { id, keys, channel: null });
     this.#sendFrame(peer, id, kind.open, keys.publicKey);
-    this.clock.setTimeout(() => {
+    this.#clock.setTimeout(() => {
       const entry = this.#entry.get(peer);
       if (entry?.id !== id || entry.channel !== null) return;
-      this.#giveUp(peer, `it did not answer through ${relays[this.path]}`);
+      this.#giveUp(peer, `it did not answer through ${relays[this.#path]}`);
     }, meshLimits.relayOpenTimeoutMs);
     return 'dialing';
   }
 
   requestDial(peer: MemberId): void {
-    if (this.server.connected) this.#sendFrame(peer, newId(), kind.dialRequest, noBytes);
+    if (this.#server.connected) this.#sendFrame(peer, newId(), kind.dialRequest, noBytes);
   }
 
   onDialRequest(dialRequested: (peer: MemberId) => void): void {
@@ -86,7 +89,7 @@ export class RelaySource implements ChannelSource {
   }
 
   reportStall(peer: MemberId): void {
-    if (this.server.connected) this.#sendFrame(peer, newId(), kind.stallReport, noBytes);
+    if (this.#server.connected) this.#sendFrame(peer, newId(), kind.stallReport, noBytes);
   }
 
   onStallReport(reported: (peer: MemberId) => void): void {
@@ -169,7 +172,7 @@ export class RelaySource implements ChannelSource {
         if (this.#entry.get(peer)?.id === id) this.#entry.delete(peer);
       },
     };
-    const channel = new RelayChannel({ peer, path: this.path }, seal, callbacks);
+    const channel = new RelayChannel({ peer, path: this.#path }, seal, callbacks);
     this.#entry.set(peer, { id, channel });
     this.#opened(channel);
   }
@@ -179,7 +182,7 @@ export class RelaySource implements ChannelSource {
     frame[0] = what;
     for (let i = 0; i < idBytes; i++) frame[1 + i] = parseInt(id.slice(2 * i, 2 * i + 2), 16);
     frame.set(body, headerBytes);
-    this.server.relay(to, frame);
+    this.#server.relay(to, frame);
   }
 
   #giveUp(peer: MemberId, why: string): void {

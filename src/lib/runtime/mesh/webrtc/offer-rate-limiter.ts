@@ -15,8 +15,11 @@ export class OfferRateLimiter {
     offer: new MemberMap<RateLimiter>(),
     signal: new MemberMap<RateLimiter>(),
   };
+  readonly #clock: Clock;
 
-  constructor(private readonly clock: Clock) {}
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
 
   /** Whether to accept another offer or dial request of `from`. */
   allowOffer(from: MemberId): boolean {
@@ -32,6 +35,6 @@ export class OfferRateLimiter {
     const { burst, everyMs } = rates[what];
     // Allows exactly `burst` uses at once: before the last one, `burst - 1` intervals are already spent.
     const create = (): RateLimiter => new RateLimiter((burst - 1) * everyMs + 1);
-    return this.#limiters[what].getOrCreate(from, create).trySpend(everyMs, this.clock.now());
+    return this.#limiters[what].getOrCreate(from, create).trySpend(everyMs, this.#clock.now());
   }
 }

@@ -22,11 +22,10 @@ export class PeerCall<P extends MemberId | null = MemberId | null> {
   #over: () => void = () => undefined;
   #closed: (why: string) => void = () => undefined;
   #drained: () => void = () => undefined;
+  readonly peer: P;
 
-  constructor(
-    readonly peer: P,
-    connection: DataConnection,
-  ) {
+  constructor(peer: P, connection: DataConnection) {
+    this.peer = peer;
     this.#connection = connection;
     this.#rtc = connection.peerConnection;
     connection.on('data', (data) => {

@@ -35,12 +35,18 @@ export class PeerJsSource implements ChannelSource {
   #failed: (peer: MemberId, why: string) => void = () => undefined;
   #dialRequested: (peer: MemberId) => void = () => undefined;
   readonly #stop: readonly (() => void)[];
+  readonly self: MemberId;
+  readonly #services: { readonly dialer: PeerJsDialer; readonly signaling: DialRequester };
+  readonly #clock: Clock;
 
   constructor(
-    readonly self: MemberId,
-    private readonly services: { readonly dialer: PeerJsDialer; readonly signaling: DialRequester },
-    private readonly clock: Clock,
+    self: MemberId,
+    services: { readonly dialer: PeerJsDialer; readonly signaling: DialRequester },
+    clock: Clock,
   ) {
+    this.self = self;
+    this.#services = services;
+    this.#clock = clock;
     this.#offers = new OfferRateLimiter(clock);
     this.#stop = [
       services.dialer.onCall(
@@ -52,7 +58,7 @@ export class PeerJsSource implements ChannelSource {
   }
 
   dial(peer: MemberId): 'dialing' | 'unreachable' {
-    const call = this.services.dialer.call(peer);
+    const call = this.#services.dialer.call(peer);
     if (call === null) return 'unreachable';
     this.#start(call);
     return 'dialing';
@@ -60,12 +66,12 @@ export class PeerJsSource implements ChannelSource {
 
   requestDial(peer: MemberId): void {
     // No request is needed if the peer is already dialling.
-    if (this.#opening(peer).length > 0 || !this.services.signaling.connected) return;
+    if (this.#opening(peer).length > 0 || !this.#services.signaling.connected) return;
     const step: NegotiationStep = {
       attempt: bytesToHex(randomBytes(8)),
       signal: { type: 'dialRequest' },
     };
-    this.services.signaling.send(peer, JSON.stringify(step));
+    this.#services.signaling.send(peer, JSON.stringify(step));
   }
 
   onDialRequest(dialRequested: (peer: MemberId) => void): void {
@@ -109,17 +115,17 @@ export class PeerJsSource implements ChannelSource {
     for (const earlier of this.#opening(peer)) this.#drop(earlier);
     this.#calls.add(call);
     this.#connections.set(peer, this.connections(peer) + 1);
-    const timer = this.clock.setTimeout(
+    const timer = this.#clock.setTimeout(
       () => call.fail('it could not be reached in time'),
       meshLimits.connectTimeoutMs,
     );
     call.watch({
       opened: () => {
-        this.clock.clear(timer);
+        this.#clock.clear(timer);
         this.#opened(call);
       },
       failed: (why) => {
-        this.clock.clear(timer);
+        this.#clock.clear(timer);
         if (this.#calls.delete(call)) this.#failed(peer, why);
       },
       over: () => void this.#calls.delete(call),

@@ -35,11 +35,10 @@ class SimplePeerAttempt implements ChannelAttempt {
   #path: LinkPath | null = null;
   #closed: (why: string) => void = () => undefined;
   #drained: () => void = () => undefined;
+  readonly #events: ChannelAttemptEvents;
 
-  constructor(
-    options: ChannelAttemptOptions,
-    private readonly events: ChannelAttemptEvents,
-  ) {
+  constructor(options: ChannelAttemptOptions, events: ChannelAttemptEvents) {
+    this.#events = events;
     this.peer = options.peer;
     this.id = options.id;
     this.#role = options.role;
@@ -54,7 +53,7 @@ class SimplePeerAttempt implements ChannelAttempt {
     });
     this.#adoptLater();
     this.#negotiator.on('signal', (signal) =>
-      this.events.signal(signal as NegotiationStep['signal']),
+      this.#events.signal(signal as NegotiationStep['signal']),
     );
     this.#negotiator.on('connect', () => this.#open());
     this.#negotiator.on('error', (error) => (this.#why = describe(error)));
@@ -127,12 +126,12 @@ class SimplePeerAttempt implements ChannelAttempt {
     // Closing the channel flushes it; destroying the connection at once would not.
     this.#wire?.close();
     setTimeout(() => this.#negotiator.destroy(), meshLimits.lingerMs);
-    this.events.over();
+    this.#events.over();
   }
 
   #watch(connection: RTCPeerConnection): void {
     this.#connection = connection;
-    this.events.made();
+    this.#events.made();
   }
 
   /** Takes the data channel over from simple-peer, right after simple-peer has set its own handlers. */
@@ -161,7 +160,7 @@ class SimplePeerAttempt implements ChannelAttempt {
     if (this.#state !== 'opening') return;
     this.#state = 'open';
     watchIcePath(this.#connection, (path) => (this.#path = path));
-    this.events.opened(this);
+    this.#events.opened(this);
   }
 
   #fail(why: string): void {
@@ -169,8 +168,8 @@ class SimplePeerAttempt implements ChannelAttempt {
     if (before === 'closed') return;
     this.#state = 'closed';
     this.#negotiator.destroy();
-    if (before === 'opening') return this.events.failed(why);
-    this.events.over();
+    if (before === 'opening') return this.#events.failed(why);
+    this.#events.over();
     this.#closed(why);
   }
 }

@@ -27,13 +27,16 @@ export class SimplePeerSource implements ChannelSource {
   #stop: readonly (() => void)[];
   /** Signals that were malformed, or not allowed from their sender. */
   badSignals = 0;
+  readonly self: MemberId;
+  readonly #signaling: MeshSignaling;
+  readonly #clock: Clock;
+  readonly #webRtc: WebRtcDriver;
 
-  constructor(
-    readonly self: MemberId,
-    private readonly signaling: MeshSignaling,
-    private readonly clock: Clock,
-    private readonly webRtc: WebRtcDriver,
-  ) {
+  constructor(self: MemberId, signaling: MeshSignaling, clock: Clock, webRtc: WebRtcDriver) {
+    this.self = self;
+    this.#signaling = signaling;
+    this.#clock = clock;
+    this.#webRtc = webRtc;
     this.#offers = new OfferRateLimiter(clock);
     this.#stop = [
       signaling.onSignal((from, data) => this.#onSignal(from, data)),
@@ -42,7 +45,7 @@ export class SimplePeerSource implements ChannelSource {
   }
 
   dial(peer: MemberId): 'dialing' | 'unreachable' {
-    if (!this.signaling.connected || !this.webRtc.isAvailable()) return 'unreachable';
+    if (!this.#signaling.connected || !this.#webRtc.isAvailable()) return 'unreachable';
     this.#start(peer, newAttemptId(), 'dialling');
     return 'dialing';
   }
@@ -51,7 +54,7 @@ export class SimplePeerSource implements ChannelSource {
     const attempts = [...this.#attempts.values()];
     // No request is needed if the peer is already dialling.
     if (attempts.some((attempt) => attempt.peer === peer && attempt.isOpening)) return;
-    if (this.signaling.connected) this.#sendSignal(peer, newAttemptId(), { type: 'dialRequest' });
+    if (this.#signaling.connected) this.#sendSignal(peer, newAttemptId(), { type: 'dialRequest' });
   }
 
   onDialRequest(dialRequested: (peer: MemberId) => void): void {
@@ -104,14 +107,14 @@ export class SimplePeerSource implements ChannelSource {
   }
 
   #onOffer(from: MemberId, { attempt, signal }: NegotiationStep): void {
-    const mayDial = isDialer(from, this.self) && this.webRtc.isAvailable();
+    const mayDial = isDialer(from, this.self) && this.#webRtc.isAvailable();
     if (!mayDial || !this.#offers.allowOffer(from)) return this.#refuseSignal();
     this.#start(from, attempt, 'answering').signal(signal);
     this.#noteStep(from);
   }
 
   #noteStep(from: MemberId): void {
-    this.#lastStep = this.clock.now();
+    this.#lastStep = this.#clock.now();
     this.#steps.set(from, this.#lastStep);
   }
 
@@ -121,7 +124,7 @@ export class SimplePeerSource implements ChannelSource {
   }
 
   #sendSignal(to: MemberId, attempt: string, signal: NegotiationStep['signal']): void {
-    this.signaling.send(to, JSON.stringify({ attempt, signal }));
+    this.#signaling.send(to, JSON.stringify({ attempt, signal }));
   }
 
   #start(peer: MemberId, id: string, role: 'dialling' | 'answering'): ChannelAttempt {
@@ -130,36 +133,36 @@ export class SimplePeerSource implements ChannelSource {
     }
     // Progress of an earlier attempt does not count for this one.
     this.#steps.delete(peer);
-    const startedAt = this.clock.now();
+    const startedAt = this.#clock.now();
     let timer: TimerHandle;
     const expire = (): void => {
       const attempt = this.#attempts.get(id);
       if (attempt?.isOpening !== true) return;
       const steppedAt = Math.max(startedAt, this.steppedAt(peer));
-      const wait = steppedAt + meshLimits.connectTimeoutMs - this.clock.now();
+      const wait = steppedAt + meshLimits.connectTimeoutMs - this.#clock.now();
       if (wait > 0 && steppedAt - startedAt < meshLimits.connectMsMax) {
-        timer = this.clock.setTimeout(expire, wait);
+        timer = this.#clock.setTimeout(expire, wait);
         return;
       }
       this.#drop(attempt);
       this.#failed(peer, 'it could not be reached in time');
     };
-    timer = this.clock.setTimeout(expire, meshLimits.connectTimeoutMs);
+    timer = this.#clock.setTimeout(expire, meshLimits.connectTimeoutMs);
     const events: ChannelAttemptEvents = {
       made: () => this.#connections.set(peer, this.connections(peer) + 1),
       signal: (signal) => this.#sendSignal(peer, id, signal),
       opened: (channel) => {
-        this.clock.clear(timer);
+        this.#clock.clear(timer);
         this.#opened(channel);
       },
       failed: (why) => {
-        this.clock.clear(timer);
+        this.#clock.clear(timer);
         if (this.#attempts.delete(id)) this.#failed(peer, why);
       },
       over: () => void this.#attempts.delete(id),
     };
-    const attempt = this.webRtc.start(
-      { peer, id, role, iceServers: this.signaling.iceServers },
+    const attempt = this.#webRtc.start(
+      { peer, id, role, iceServers: this.#signaling.iceServers },
       events,
     );
     this.#attempts.set(id, attempt);

@@ -296,8 +296,11 @@ const bytesOf = (message: string | Bytes): Bytes =>
 class Attempt implements SignalingConnection, SignalingConnectionEvents {
   #connection: SignalingConnection | null = null;
   #over = false;
+  readonly #events: SignalingConnectionEvents;
 
-  constructor(private readonly events: SignalingConnectionEvents) {}
+  constructor(events: SignalingConnectionEvents) {
+    this.#events = events;
+  }
 
   get isOver(): boolean {
     return this.#over;
@@ -314,7 +317,7 @@ class Attempt implements SignalingConnection, SignalingConnectionEvents {
   }
 
   onMessage(message: unknown): void {
-    if (!this.#over) this.events.onMessage(message);
+    if (!this.#over) this.#events.onMessage(message);
   }
 
   /** Refuses as the signaling server would. */
@@ -325,7 +328,7 @@ class Attempt implements SignalingConnection, SignalingConnectionEvents {
   onClose(code: number, why: string): void {
     if (this.#over) return;
     this.close();
-    this.events.onClose(code, why);
+    this.#events.onClose(code, why);
   }
 
   end(why: string): void {

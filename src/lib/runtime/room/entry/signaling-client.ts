@@ -112,8 +112,11 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   #lost = new Set<() => void>();
   /** Messages dropped because they were malformed, oversized or out of turn. */
   badMessages = 0;
+  readonly #options: SignalingClientOptions;
 
-  constructor(private readonly options: SignalingClientOptions) {}
+  constructor(options: SignalingClientOptions) {
+    this.#options = options;
+  }
 
   get state(): SignalingState {
     return this.#state;
@@ -129,7 +132,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   }
 
   get iceServers(): readonly RTCIceServer[] {
-    return this.options.privacy?.isPrivate ? [] : this.namedIceServers;
+    return this.#options.privacy?.isPrivate ? [] : this.namedIceServers;
   }
 
   /** Opens, joins or resumes a room. The answer is a `joined` or `inHall` event, or a state that says why not. */
@@ -223,7 +226,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   #connect(): void {
     const entry = this.#entry;
     if (entry === null) return;
-    const connection = this.options.open(entry, {
+    const connection = this.#options.open(entry, {
       onMessage: (message) => {
         if (this.#connection === connection) this.#receive(connection, message);
       },
@@ -238,7 +241,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   }
 
   #receive(connection: SignalingConnection, data: unknown): void {
-    this.#receivedAt = this.options.clock.now();
+    this.#receivedAt = this.#options.clock.now();
     if (data instanceof ArrayBuffer) return this.#onRelayed(new Uint8Array(data));
     const message = parseServerMessage(data);
     if (message === null) return void this.badMessages++;
@@ -258,11 +261,11 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   async #prove(connection: SignalingConnection, nonce: string): Promise<void> {
     const entry = this.#entry;
     if (entry === null) return;
-    const { member, signer } = this.options;
+    const { member, signer } = this.#options;
     const code = entry.type === 'create' ? '' : entry.code;
     const signature = await signer.sign(utf8ToBytes(keyProofText(nonce, code, member.id)));
     if (connection !== this.#connection || entry !== this.#entry) return;
-    const asked = entry.type === 'resume' ? { ...entry, policy: this.options.policy() } : entry;
+    const asked = entry.type === 'resume' ? { ...entry, policy: this.#options.policy() } : entry;
     const message: MessageToServer = {
       ...asked,
       member,
@@ -289,7 +292,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   #isAskedFor({ code, founder }: Entered): boolean {
     const entry = this.#entry;
     if (entry === null) return false;
-    if (entry.type === 'create') return founder === this.options.member.id;
+    if (entry.type === 'create') return founder === this.#options.member.id;
     return code === entry.code && founder === (entry.founder ?? founder);
   }
 
@@ -368,7 +371,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
     if (transientErrors.includes(error)) this.#retry(signalingErrors[error]);
     else if (this.#entry?.type === 'resume' && transientErrorsForMembers.includes(error)) {
       this.#retry(notLetIn);
-    } else if (error === 'room-locked' && this.options.privacy?.isPrivate) {
+    } else if (error === 'room-locked' && this.#options.privacy?.isPrivate) {
       // Another tab of the demo admits this one, and its policy may not have reached the server yet.
       this.#retry(noTabAdmits);
     } else if (error === 'name-taken' && this.#waitsForOldName) this.#retry(oldNameHeld);
@@ -394,7 +397,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   }
 
   #connectAfter(pause: number): void {
-    const spread = 0.5 + this.options.random();
+    const spread = 0.5 + this.#options.random();
     this.#setTimer(pause * spread, () => this.#connect());
   }
 
@@ -404,7 +407,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
 
   /** Pings the server when the connection is idle. A change of access point or a NAT timeout can kill it silently. */
   #watchConnection(): void {
-    const leftMs = this.#receivedAt + quietMs - this.options.clock.now();
+    const leftMs = this.#receivedAt + quietMs - this.#options.clock.now();
     if (leftMs < 1) this.#ping(answerMs);
     else this.#setTimer(leftMs, () => this.#watchConnection());
   }
@@ -420,7 +423,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
 
   #setTimer(ms: number, fn: () => void): void {
     this.#cancelTimer();
-    this.#timer = this.options.clock.setTimeout(fn, ms);
+    this.#timer = this.#options.clock.setTimeout(fn, ms);
   }
 
   #closeConnection(): void {
@@ -442,7 +445,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   }
 
   #cancelTimer(): void {
-    if (this.#timer !== null) this.options.clock.clear(this.#timer);
+    if (this.#timer !== null) this.#options.clock.clear(this.#timer);
     this.#timer = null;
   }
 

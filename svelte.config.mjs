@@ -1,9 +1,12 @@
-/** The options of Svelte and SvelteKit, for vite.config.ts. */
+/**
+ * The options of Svelte and SvelteKit. SvelteKit 3 takes them from vite.config.ts, which imports this file.
+ * It refuses to start beside a `svelte.config.js`, so the name ends in `.mjs`.
+ */
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import adapter from '@sveltejs/adapter-static';
-import { computeBuildVersion } from './setup/build.mjs';
-import { listFilesUnder } from './setup/files.mjs';
+import { computeBuildVersion } from '#cli/setup/build.mjs';
+import { listFilesUnder } from '#cli/setup/files.mjs';
 import { withBlockedScriptNote } from '#runtime/version/blocked-script.mjs';
 import { browserCheckHash, withBrowserCheck } from '#runtime/version/browsers.mjs';
 import { withRetryingStart } from '#runtime/version/start-script.mjs';

@@ -17,8 +17,8 @@ import { tabStorage, unsavedWork } from '#runtime/platform/site-data.ts';
 import { MemberStorage } from '#runtime/room/seats/member-storage.ts';
 import { SheetDraft } from '#ui/base/kit/overlays/sheet-draft.svelte.ts';
 import { isWorkKept, onStorageEvent, refreshWork } from '#ui/base/work/stored-work.ts';
-import { keepRun } from '#ui/screens/alone/kept-runs.ts';
-import { isScenarioSolved, markScenarioSolved } from '#ui/screens/alone/solved-scenarios.ts';
+import { keepRun } from '#ui/screens/alone/script/kept-runs.ts';
+import { isScenarioSolved, markScenarioSolved } from '#ui/screens/alone/setups/solved-scenarios.ts';
 import { r } from '../protocols/fixtures/ids.ts';
 
 /** A `Storage`, whose items are its only enumerable fields. */

@@ -21,7 +21,7 @@ import type {
   TendermintMessage,
 } from '#protocols/tendermint/messages.ts';
 import { tendermint } from '#protocols/tendermint/protocol.ts';
-import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
+import { EnvelopeCodec } from '#runtime/host/wire/envelope-codec.ts';
 import { put, r, roster } from './fixtures/ids.ts';
 import { blockOf, proposalOf, timeouts } from './hotstuff/statements.ts';
 import { signed, signedRequest } from './pbft/statements.ts';

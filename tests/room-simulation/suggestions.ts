@@ -1,6 +1,6 @@
 /** The line of suggestions in a simulated demo. */
-import { loadLieMenu, lyingWith } from '#ui/cluster/lies/lie-and-bug-menus.ts';
-import { lieWordsBesides } from '#ui/cluster/lies/two-words.ts';
+import { loadLieMenu, lyingWith } from '#ui/cluster/lies/menu/lie-and-bug-menus.ts';
+import { lieWordsBesides } from '#ui/cluster/lies/menu/two-words.ts';
 import { behaveAtDock } from '#ui/screens/room/room-view.ts';
 import type { SuggestionActions } from '#ui/screens/room/suggestions/suggestion.ts';
 import { present } from '../setup/present.ts';

@@ -4,7 +4,7 @@ import { codeSkeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { families, type ProtocolName } from '#protocols/registry.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
-import { runningClusterSetup, loadScenario } from '#ui/screens/alone/scenarios.ts';
+import { runningClusterSetup, loadScenario } from '#ui/screens/alone/setups/scenarios.ts';
 import { controlReplica } from '../e2e/helpers/alone.ts';
 import { readSharedLink } from '../e2e/helpers/navigation.ts';
 import {

@@ -4,7 +4,7 @@ import { collectSearchEntries } from '#app/search/entries.ts';
 import { listFilesUnder } from '#cli/setup/files.mjs';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import { SearchIndex } from '#ui/base/search/search-index.ts';
-import { loadScenarioGalleries } from '#ui/screens/alone/scenarios.ts';
+import { loadScenarioGalleries } from '#ui/screens/alone/setups/scenarios.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 
 const entries = await collectSearchEntries(listFilesUnder('src/docs'));

@@ -20,7 +20,7 @@ import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
 import { createKeyCheck } from '#runtime/host/crypto/key-check.ts';
-import { runInTimeSlice } from '#runtime/host/time-slices.ts';
+import { runInTimeSlice } from '#runtime/host/time/time-slices.ts';
 import type { BenchedProtocol } from './benched-protocols.ts';
 import { serviceForLoad, benchRequestOf } from './closed-loop.ts';
 

@@ -7,7 +7,7 @@ import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signature
 import { loadSodium } from '#runtime/host/crypto/sodium.ts';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { createKeyCheck } from '#runtime/host/crypto/key-check.ts';
-import { runInTimeSlice } from '#runtime/host/time-slices.ts';
+import { runInTimeSlice } from '#runtime/host/time/time-slices.ts';
 
 export type SignatureCosts = Readonly<Record<string, number>>;
 

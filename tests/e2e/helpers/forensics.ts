@@ -6,7 +6,7 @@ import { controlButton, saveFromRecordingSheet } from './controls.ts';
 import { openDetails } from './details.ts';
 import { expect } from './expect.ts';
 import type { TranscriptLine } from '#protocols/shared/kit/evidence/transcript.ts';
-import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
+import type { ForensicsView } from '#ui/cluster/lies/evidence/forensics.ts';
 import { buttonNamed, press, type NamedTab } from './room.ts';
 import { drawIntervalMs, readRoomView } from './screen.ts';
 

@@ -6,7 +6,7 @@ import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { Effect, Event, Json } from '#protocols/shared/contract/replica.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { signAll } from '../pbft/statements.ts';
 import { testService } from '../fixtures/service.ts';

@@ -11,7 +11,7 @@ import type { CoinNote } from '#protocols/commoncoin/events.ts';
 import type { CoinMessage } from '#protocols/commoncoin/messages.ts';
 import { counts } from '#protocols/commoncoin/summary.ts';
 import type { Bit } from '#protocols/shared/contract/instances.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { present } from '../../setup/present.ts';

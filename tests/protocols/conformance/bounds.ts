@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import { standardRunOf, type ConformanceCheck, type Incarnation } from './recording-cluster.ts';
 import {
   hasCommands,

@@ -4,7 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import {
   RecordingCluster,
   withIncarnationRecording,

@@ -6,7 +6,7 @@ import * as schedules from '#protocols/generals/faults/schedules.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { SeedRunOptions } from '#runtime/simulator/run.ts';
-import { messageCountsAt } from '#ui/screens/alone/measurements.ts';
+import { messageCountsAt } from '#ui/screens/alone/frames/measurements.ts';
 import { playTimeline } from '../../ui/screens/alone/timeline-helpers.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import {

@@ -7,7 +7,7 @@ import { generals } from '#protocols/generals/protocol.ts';
 import { createReplica, type GeneralsReplica } from '#protocols/generals/replica.ts';
 import { attack, generalsOn, type Order, type Path } from '#protocols/generals/rules.ts';
 import { toBeSigned } from '#protocols/shared/kit/signatures/signed.ts';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import { r, roster } from '../fixtures/ids.ts';
 import { signAll } from '../pbft/statements.ts';
 

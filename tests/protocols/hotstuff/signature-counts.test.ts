@@ -15,7 +15,7 @@ import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
 import { createEpochSigner, EpochVerifier } from '#runtime/host/crypto/signatures.ts';
 import { createKeyCheck } from '#runtime/host/crypto/key-check.ts';
-import { runInTimeSlice } from '#runtime/host/time-slices.ts';
+import { runInTimeSlice } from '#runtime/host/time/time-slices.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 import { testService } from '../fixtures/service.ts';

@@ -11,7 +11,7 @@ import {
   treeOf,
   type TreeSummary,
 } from '#protocols/hotstuff/summary.ts';
-import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
+import { traceBatchSchema } from '#runtime/host/trace/trace-wire.ts';
 import { logTailMax } from '#protocols/shared/contract/display/summary.ts';
 import type { Block, HotStuffMessage, Phase } from '#protocols/hotstuff/messages.ts';
 import { genesisDigest } from '#protocols/hotstuff/certificates.ts';

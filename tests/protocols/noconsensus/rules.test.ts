@@ -10,7 +10,7 @@ import { messageSchema, type StoreMessage, type Version } from '#protocols/nocon
 import { noConsensus } from '#protocols/noconsensus/protocol.ts';
 import { compareStamps, mergedBytesMax } from '#protocols/noconsensus/rules.ts';
 import { heartbeatTimer, type StoreEffect } from '#protocols/noconsensus/state.ts';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import { clientOptionsFor } from '../shared/client/client-options.ts';
 import { c, put, r, roster, putSummary } from '../fixtures/ids.ts';
 import { isFullSize } from '../../setup/suite-size.ts';

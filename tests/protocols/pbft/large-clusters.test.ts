@@ -7,7 +7,7 @@ import { settingOf } from '#protocols/pbft/setting.ts';
 import { suspicionTicks } from '#protocols/shared/client/core.ts';
 import { byzantineQuorum } from '#protocols/shared/contract/quorum.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
+import { EnvelopeCodec } from '#runtime/host/wire/envelope-codec.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { present } from '../../setup/present.ts';
 import { r } from '../fixtures/ids.ts';

@@ -1,7 +1,7 @@
 /** Measures what a replica receives while it catches up over a downlink with little bandwidth. */
 import { createHash } from 'node:crypto';
 import type { ProtocolName } from '#protocols/registry.ts';
-import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
+import { EnvelopeCodec } from '#runtime/host/wire/envelope-codec.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
 import type { Packet } from '#runtime/simulator/packets.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';

@@ -8,7 +8,7 @@ import { withSnapshotInterval } from '#protocols/shared/log/faults.ts';
 import { type InstallSnapshot, messageSchema, type RaftMessage } from '#protocols/raft/messages.ts';
 import * as rules from '#protocols/raft/rules.ts';
 import { configurationOf, type RaftEffect } from '#protocols/raft/state.ts';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import {
   appendAck,
   append,

@@ -1,7 +1,7 @@
 /** Own snapshots, log compaction, and clusters that need both (§7, dissertation chapter 5). */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { lastIndexOf } from '#protocols/shared/log/log.ts';

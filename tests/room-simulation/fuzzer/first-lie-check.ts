@@ -11,7 +11,7 @@ import {
   type LieParties,
   loadLieMenu,
   lyingWith,
-} from '#ui/cluster/lies/lie-and-bug-menus.ts';
+} from '#ui/cluster/lies/menu/lie-and-bug-menus.ts';
 import { isLeading } from '#runtime/cluster/seat-view.ts';
 import type { ControlsView } from '#ui/panels/controls/controls-view.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';

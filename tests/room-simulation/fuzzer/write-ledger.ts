@@ -2,7 +2,7 @@
 import type { ServedReadMode } from '#protocols/shared/contract/service/client.ts';
 import { detailOf } from '#protocols/pbft/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { clusterIdOf, genesisDigest, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import { clusterIdOf, genesisDigest, type Genesis } from '#runtime/membership/genesis.ts';
 import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
 import { hiddenTextPlaceholder } from '#ui/cluster/model/untrusted/text-filter.ts';
 import type { Person } from '../person.ts';

@@ -16,7 +16,7 @@ import {
 import { sessionOf } from './helpers/screen.ts';
 import { enterWithKeys } from './helpers/scripted-keys.ts';
 import { expectOnScreens, inLobby, plainDevices, waitFor } from './helpers/story.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 
 /** Five guests, of whom the story gets the three of group 1. */
 const inGroup = (

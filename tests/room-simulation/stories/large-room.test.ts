@@ -2,7 +2,7 @@
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { afterEach, expect, test, vi } from 'vitest';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
 import { sectionOfBody } from '#runtime/room/guard/sections.ts';
 import { encodeDelta } from '#runtime/room/traces/delta.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';

@@ -1,7 +1,7 @@
 /** What *Measured* says of a leader's change, beside the messages that the replicas' hosts were given to send. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { MessageTally } from '#runtime/host/message-tally.ts';
-import { ReplicaOutbox } from '#runtime/host/outbox.ts';
+import { MessageTally } from '#runtime/host/trace/message-tally.ts';
+import { ReplicaOutbox } from '#runtime/host/wire/outbox.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';

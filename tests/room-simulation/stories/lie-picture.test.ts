@@ -1,8 +1,8 @@
 /** The picture of the lie with two words: what the faces show, how long it stays, and *Try it under PBFT*. */
 import { describe, expect, test } from 'vitest';
 import type { LieWords } from '#protocols/shared/checking/behaviour.ts';
-import { lieDrawnMsMax } from '#ui/cluster/lies/drawn-lie.ts';
-import { briefTextOf } from '#ui/cluster/lies/lie-versions.ts';
+import { lieDrawnMsMax } from '#ui/cluster/lies/told/drawn-lie.ts';
+import { briefTextOf } from '#ui/cluster/lies/told/lie-versions.ts';
 import { describeFace, facesOf } from '#ui/cluster/model/faces.ts';
 import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { present } from '../../setup/present.ts';

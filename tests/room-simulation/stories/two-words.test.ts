@@ -2,7 +2,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import type { LieWords } from '#protocols/shared/checking/behaviour.ts';
-import { commandsIn } from '#runtime/host/message-summary.ts';
+import { commandsIn } from '#runtime/host/trace/message-summary.ts';
 import { isLeading } from '#runtime/cluster/seat-view.ts';
 import { harnessOf, logProtocols, protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
 import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';

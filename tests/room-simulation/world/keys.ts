@@ -10,7 +10,7 @@ import {
 import { ed25519 } from '@noble/curves/ed25519.js';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 import { createKeyCheck } from '#runtime/host/crypto/key-check.ts';
-import { createTimeSlices } from '#runtime/host/time-slices.ts';
+import { createTimeSlices } from '#runtime/host/time/time-slices.ts';
 import type { ProcessorCosts } from './device.ts';
 import type { SimulatedThread } from './thread.ts';
 

@@ -7,7 +7,7 @@ import { exceedsTimeBudget, Stopwatch } from '#runtime/budget/time-budget.ts';
 import { runScript, runSeed } from '#runtime/simulator/run.ts';
 import { scriptProblem, stepsValidIn } from '#runtime/simulator/scripts/script-check.ts';
 import { parseScriptLink } from '#runtime/simulator/scripts/script-link.ts';
-import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
+import { SimulationTimeline } from '#ui/screens/alone/frames/simulation-timeline.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';

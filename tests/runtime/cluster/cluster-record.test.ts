@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { ClusterRecord } from '#runtime/cluster/cluster-record.ts';
+import { ClusterRecord } from '#runtime/chronicle/cluster-record.ts';
 
 const limits = { piecesMax: 4, pieceBytes: 1_000, flushMs: 100 };
 

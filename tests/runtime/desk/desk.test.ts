@@ -4,7 +4,7 @@ import { clocksStoppedMsMax } from '#runtime/controls/actions.ts';
 import { deliveriesMax } from '#runtime/desk/desk.ts';
 import { previewEdit } from '#runtime/desk/edit.ts';
 import { listLimits } from '#runtime/desk/message-list.ts';
-import { receiptLimits } from '#runtime/host/receipts.ts';
+import { receiptLimits } from '#runtime/host/trace/receipts.ts';
 import { runSeed } from '#runtime/simulator/run.ts';
 import { endDigestOf } from '#runtime/simulator/scripts/end-digest.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';

@@ -7,7 +7,7 @@ import { groupLimits } from '#runtime/hall/group-limits.ts';
 import type { GroupAssignment, GroupPicture, GroupStatus } from '#runtime/hall/group-messages.ts';
 import { guestMessageRules, hostMessageRules } from '#runtime/hall/message-table.ts';
 import { hallGuestMessageSchema } from '#runtime/hall/messages.ts';
-import { bytesOfJson } from '#runtime/host/wire.ts';
+import { bytesOfJson } from '#runtime/host/wire/wire.ts';
 import { roomMessageRules } from '#runtime/room/guard/message-table.ts';
 import { groupMessageSchemas } from '#runtime/room/split/messages.ts';
 import type { GroupTable } from '#runtime/room/split/table-schema.ts';

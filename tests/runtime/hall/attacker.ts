@@ -22,7 +22,7 @@ import {
 import { guestMessageRules, hostMessageRules } from '#runtime/hall/message-table.ts';
 import { createEd25519Sign } from '#runtime/host/crypto/ed25519.ts';
 import { sharedSecretOf } from '#runtime/host/crypto/key-agreement.ts';
-import { bytesOfJson } from '#runtime/host/wire.ts';
+import { bytesOfJson } from '#runtime/host/wire/wire.ts';
 import { hallContentSchemas } from '#features/workshop/lessons/public-view.ts';
 import { SchemaFuzzer } from '../../stress/hostile/schema-fuzzer.ts';
 import type { SeededRandom } from '../../stress/random.ts';

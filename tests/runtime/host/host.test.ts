@@ -3,7 +3,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { commitNoticeTimer, type Effect, type Write } from '#protocols/shared/contract/replica.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import type { ReplicaInput } from '#runtime/host/environment.ts';
-import { FreezeInputGate } from '#runtime/host/freeze-input-gate.ts';
+import { FreezeInputGate } from '#runtime/host/time/freeze-input-gate.ts';
 import { commitNoticeDelayTicks } from '#runtime/host/host.ts';
 import {
   peerId,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
-import { LogicalClock } from '#runtime/host/logical-clock.ts';
+import { LogicalClock } from '#runtime/host/trace/logical-clock.ts';
 
 const [self, other, third, newcomer] = ['a', 'b', 'c', 'd'].map((digit) => digit.repeat(32)) as [
   ReplicaId,

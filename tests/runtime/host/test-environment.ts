@@ -5,8 +5,8 @@ import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { ReplicaHost } from '#runtime/host/host.ts';
 import type { HostEnvironment, OutgoingMessages } from '#runtime/host/environment.ts';
 import type { Signer } from '#runtime/host/crypto/signer.ts';
-import type { PersistOutcome } from '#runtime/host/storage.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { PersistOutcome } from '#runtime/host/storage/storage.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 
 export const replicaIdOf = (n: number): ReplicaId => n.toString(16).padStart(32, '0') as ReplicaId;
 export const selfId = replicaIdOf(1);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runInTimeSlice } from '#runtime/host/time-slices.ts';
+import { runInTimeSlice } from '#runtime/host/time/time-slices.ts';
 
 /** Blocks the thread for `ms`. */
 function work(ms: number): void {

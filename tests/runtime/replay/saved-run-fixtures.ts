@@ -1,7 +1,7 @@
 /** Files of saved runs, made from simulated replicas. */
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
 import { protocols, type ProtocolName } from '#protocols/registry.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import type {
   IncarnationHeader,
   SavedRunHeader,

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
-import { storeDigestOf, storePiecesOf } from '#runtime/host/store-pieces.ts';
+import { storeDigestOf, storePiecesOf } from '#runtime/host/storage/store-pieces.ts';
 import { BaseStateStore } from '#runtime/room/epoch/base-state-store.ts';
 import type { SendStateMessages, StateMessage } from '#runtime/room/epoch/state-download.ts';
 import { PlainClock } from '#runtime/platform/clock.ts';

@@ -21,7 +21,7 @@ import {
   genesisText,
   epochSettingOf,
   type Genesis,
-} from '#runtime/room/epoch/genesis.ts';
+} from '#runtime/membership/genesis.ts';
 import { createIdentitySigner } from '#runtime/room/seats/identity.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
 import {

@@ -1,7 +1,7 @@
 /** When the next epoch may start empty, because the seats have ended the last one with different stores. */
 import { expect, test } from 'vitest';
 import { hasNoCommonEndState, type EpochEndReport } from '#runtime/room/epoch/base-state.ts';
-import { Membership } from '#runtime/room/membership.ts';
+import { Membership } from '#runtime/membership/membership.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { r, roster } from '../../protocols/fixtures/ids.ts';
 

@@ -14,7 +14,7 @@ import {
   certificatesPerReplicaMax,
   type ProvedFork,
 } from '#runtime/room/accountability/evidence-archive.ts';
-import { clusterIdOf } from '#runtime/room/epoch/genesis.ts';
+import { clusterIdOf } from '#runtime/membership/genesis.ts';
 import type { RoomMessage } from '#runtime/room/messages.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { vote } from '../../protocols/hotstuff/forensic-statements.ts';

@@ -16,7 +16,7 @@ import {
   withNextEpoch,
   withoutRemovedSeats,
 } from '#runtime/room/config/next-epoch.ts';
-import { type Genesis, genesisSchema } from '#runtime/room/epoch/genesis.ts';
+import { type Genesis, genesisSchema } from '#runtime/membership/genesis.ts';
 import { type TestKeys, newTestKeys } from '../mesh/test-member.ts';
 import { signInitialConfig } from './sign-initial-config.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';

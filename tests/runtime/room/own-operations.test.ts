@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { clientId } from '#protocols/shared/contract/ids.ts';
-import { operationsSchema } from '#runtime/room/operations/messages.ts';
+import { operationsSchema } from '#runtime/reports/operations.ts';
 import { collectMsFor } from '#runtime/room/operations/operation-exchange.ts';
 import { operationsKeptMax, OwnOperations } from '#runtime/room/operations/own-operations.ts';
 import { nonEmpty } from '../../setup/present.ts';

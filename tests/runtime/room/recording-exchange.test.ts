@@ -2,7 +2,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import { recordingChunkBytesMax, type RecordingMessage } from '#runtime/room/recording/messages.ts';
 import type { IncarnationHeader, SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
 import { recordedBytesMax } from '#runtime/room/recording/tab-recordings.ts';

@@ -14,7 +14,7 @@ import {
   epochSettingOf,
   protocolVersionProblem,
   type Genesis,
-} from '#runtime/room/epoch/genesis.ts';
+} from '#runtime/membership/genesis.ts';
 import { createIdentitySigner } from '#runtime/room/seats/identity.ts';
 import { signInitialConfig } from './sign-initial-config.ts';
 import { weakMembers } from './weak-keys.ts';

@@ -2,7 +2,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import type { IncarnationHeader } from '#runtime/room/recording/saved-run-format.ts';
 import { recordingChunkBytesMax } from '#runtime/room/recording/messages.ts';
 import type { RecordingExchange } from '#runtime/room/recording/recording-exchange.ts';

@@ -1,5 +1,5 @@
 /** Plays a script and collects the notes of every replica. */
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import { runScript, type RunOutcome } from '#runtime/simulator/run.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import type { ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';

@@ -12,10 +12,10 @@ import {
 import { runScript } from '#runtime/simulator/run.ts';
 import { parseScriptLink, scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
-import { healAllActions } from '#ui/screens/alone/script-actions.ts';
-import { simulatedControlsView } from '#ui/screens/alone/controls-view.ts';
-import { timelineFrameDigest } from '#ui/screens/alone/timeline-frame.ts';
-import type { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
+import { healAllActions } from '#ui/screens/alone/script/script-actions.ts';
+import { simulatedControlsView } from '#ui/screens/alone/views/controls-view.ts';
+import { timelineFrameDigest } from '#ui/screens/alone/frames/timeline-frame.ts';
+import type { SimulationTimeline } from '#ui/screens/alone/frames/simulation-timeline.ts';
 import { diskForecast } from '#ui/panels/controls/device/disk-forecast.ts';
 import { notStoredReasonAt } from '#ui/cluster/stage/log/log-rows.ts';
 import { harnessOf, logProtocols } from '../../protocols/fixtures/harnesses.ts';

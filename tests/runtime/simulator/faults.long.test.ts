@@ -1,6 +1,6 @@
 /** Each requested fault has its effect, and is counted. */
 import { describe, expect, test } from 'vitest';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import type { FaultId } from '#runtime/simulator/faults/counts.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';

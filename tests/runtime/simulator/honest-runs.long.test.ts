@@ -1,6 +1,6 @@
 /** The checkers find nothing in the honest protocol, although its runs have faults and commits. */
 import { expect, test } from 'vitest';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import {
   emptyFaultCounts,
   addFaultCounts,

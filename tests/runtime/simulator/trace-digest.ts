@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 
 /** A digest of all events of a run: equal digests mean equal runs. */
 export class TraceDigest {

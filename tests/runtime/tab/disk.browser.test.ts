@@ -4,9 +4,9 @@ import { SeatDisk } from '#runtime/tab/storage/disk.ts';
 import type { JournalRecord } from '#runtime/tab/storage/journal.ts';
 import { deleteSeatDb } from '#runtime/tab/storage/seat-db.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
-import { faultyStorageContract } from '../host/faulty-storage-contract.ts';
-import { persistAsync, startOnDisk, storageContract } from '../host/storage-contract.ts';
-import { deleteRangeWrite, logEntryKey, putWrite } from '../host/storage-entries.ts';
+import { faultyStorageContract } from '../host/storage/faulty-storage-contract.ts';
+import { persistAsync, startOnDisk, storageContract } from '../host/storage/storage-contract.ts';
+import { deleteRangeWrite, logEntryKey, putWrite } from '../host/storage/storage-entries.ts';
 import {
   testClusterId,
   inJournalTransaction,

@@ -3,7 +3,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { expect, test } from 'vitest';
 import { clientId } from '#protocols/shared/contract/ids.ts';
 import { signingDomainOf, signerForEpoch, verifierForEpoch } from '#runtime/tab/epoch-keys.ts';
-import { genesisDigest, epochSettingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import { genesisDigest, epochSettingOf, type Genesis } from '#runtime/membership/genesis.ts';
 import type { Identity } from '#runtime/room/seats/identity.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';

@@ -5,7 +5,7 @@ import type { Signed, SignatureStatus } from '#protocols/shared/kit/signatures/s
 import { pbftAccountability } from '#protocols/pbft/evidence.ts';
 import type { Commit } from '#protocols/pbft/messages.ts';
 import { EvidencePool } from '#runtime/tab/replica/evidence-pool.ts';
-import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
+import { epochSettingOf } from '#runtime/membership/genesis.ts';
 import { commit, viewChange } from '../../protocols/pbft/forensic-statements.ts';
 import { signedBySeat, pbftGenesis, memberIdOfSeat } from '../replay/verify/transcript-fixtures.ts';
 

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { packText } from '#runtime/host/packing.ts';
+import { packText } from '#runtime/host/wire/packing.ts';
 import { ReadReceipts, flowWindowBytes, FlowWindows } from '#runtime/tab/flow-control.ts';
 
 const [ben, eve] = ['b'.repeat(32), 'e'.repeat(32)] as [MemberId, MemberId];

@@ -11,7 +11,7 @@ import {
   type JournalRecord,
 } from '#runtime/tab/storage/journal.ts';
 import type { Write } from '#protocols/shared/contract/replica.ts';
-import { deleteRangeWrite, logEntryKey, putWrite } from '../host/storage-entries.ts';
+import { deleteRangeWrite, logEntryKey, putWrite } from '../host/storage/storage-entries.ts';
 import { nonEmpty } from '../../setup/present.ts';
 
 const cluster = 'c'.repeat(64);

@@ -12,7 +12,7 @@ import { makeLiar } from '#runtime/tab/replica/make-liar.ts';
 import { descriptionText, formatMessage } from '#runtime/tab/message-description.ts';
 import { SwitchableReplica, type AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
 import type { LieReport, LieReportMessage } from '#runtime/tab/worker-messages.ts';
-import { reportedVersionsOf } from '#ui/cluster/lies/lie-versions.ts';
+import { reportedVersionsOf } from '#ui/cluster/lies/told/lie-versions.ts';
 import { present } from '../../setup/present.ts';
 import { batch, commit, prePrepare } from '../../protocols/pbft/statements.ts';
 import { roster } from '../../protocols/fixtures/ids.ts';

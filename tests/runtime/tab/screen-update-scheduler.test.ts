@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Service } from '#protocols/shared/contract/service/service.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { raft } from '#protocols/raft/protocol.ts';
-import { LogicalClock } from '#runtime/host/logical-clock.ts';
+import { LogicalClock } from '#runtime/host/trace/logical-clock.ts';
 import { sectionOfBody } from '#runtime/room/guard/sections.ts';
 import { ScreenUpdateScheduler, staggerMs } from '#runtime/tab/replica/screen-update-scheduler.ts';
 import { busyMs } from '#runtime/tab/replica/trace-publisher.ts';

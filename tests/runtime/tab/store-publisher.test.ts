@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { clientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { Service } from '#protocols/shared/contract/service/service.ts';
-import type { TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
+import type { TracedEffect, TraceEvent } from '#runtime/host/trace/trace.ts';
 import { StorePublisher, storeEntriesPublishedMax } from '#runtime/tab/replica/store-publisher.ts';
 
 const replica = 'a'.repeat(32) as ReplicaId;

@@ -7,9 +7,9 @@ import { profiles } from '#protocols/shared/contract/timing.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
-import { unpackMessages } from '#runtime/host/packing.ts';
-import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
-import type { TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
+import { unpackMessages } from '#runtime/host/wire/packing.ts';
+import { traceBatchSchema } from '#runtime/host/trace/trace-wire.ts';
+import type { TracedEffect, TraceEvent } from '#runtime/host/trace/trace.ts';
 import {
   busyCommands,
   busyMs,

@@ -2,7 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { SeatDisk } from '#runtime/tab/storage/disk.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
-import { logEntryKey, putWrite } from '../host/storage-entries.ts';
+import { logEntryKey, putWrite } from '../host/storage/storage-entries.ts';
 
 export interface DiskWriterProgress {
   /** Count found on the disk at the start, and the last one acknowledged since. */

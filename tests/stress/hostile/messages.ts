@@ -12,10 +12,10 @@ import {
   type SigningDomain,
 } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
-import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
+import { EnvelopeCodec } from '#runtime/host/wire/envelope-codec.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
-import { packMessages } from '#runtime/host/packing.ts';
-import { bytesOfJson, decodeJson } from '#runtime/host/wire.ts';
+import { packMessages } from '#runtime/host/wire/packing.ts';
+import { bytesOfJson, decodeJson } from '#runtime/host/wire/wire.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import { sectionOfBody, type ClassifiedSection } from '#runtime/room/guard/sections.ts';
 import {

@@ -2,7 +2,7 @@
 import { ownerOf, type MemberId } from '#protocols/shared/contract/ids.ts';
 import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { decodeReplies } from '#runtime/host/wire.ts';
+import { decodeReplies } from '#runtime/host/wire/wire.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import type { OnMessageAdmitted } from '#runtime/room/guard/guard.ts';
 import type { MessageRule } from '#runtime/room/guard/message-rule.ts';

@@ -1,7 +1,7 @@
 /** Collects from the session's events what this tab's replica did, and which leaders the others' traces show. */
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
-import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { ProbedPage, LeaderObservation, TabStatus } from './types.ts';

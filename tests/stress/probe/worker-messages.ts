@@ -3,7 +3,7 @@
  * append counts from here on, even if its link does not deliver it.
  */
 import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';
-import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
+import { EnvelopeCodec } from '#runtime/host/wire/envelope-codec.ts';
 import type { RaftMessage } from '#protocols/raft/messages.ts';
 import { raft } from '#protocols/raft/protocol.ts';
 import type { SharedProbeState, ProbedPage } from './types.ts';

@@ -1,7 +1,11 @@
 /** Maps an address of `embed.html` to its content. The part after `#` has the same format as on the main page. */
 import { protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { setupWithLie, setupWithBug } from '#ui/screens/alone/faulty-setups.ts';
-import { runningClusterSetup, setupFromLink, loadScenario } from '#ui/screens/alone/scenarios.ts';
+import { setupWithLie, setupWithBug } from '#ui/screens/alone/setups/faulty-setups.ts';
+import {
+  runningClusterSetup,
+  setupFromLink,
+  loadScenario,
+} from '#ui/screens/alone/setups/scenarios.ts';
 import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
 
 export type EmbeddedContent =

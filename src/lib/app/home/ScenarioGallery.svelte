@@ -1,6 +1,6 @@
 <script lang="ts">
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
-  import { loadScenarioGalleries, type ScenarioLink } from '#ui/screens/alone/scenarios.ts';
+  import { loadScenarioGalleries, type ScenarioLink } from '#ui/screens/alone/setups/scenarios.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';

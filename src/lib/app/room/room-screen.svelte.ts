@@ -11,7 +11,7 @@ import { dockedReplicaOf, type ReplicaCard } from '#ui/panels/controls/docked-re
 import type { ReplicaReach } from '#app/tabs/replica-reach.ts';
 import { epochLossOf } from '#runtime/room/config/concurrent-epochs.ts';
 import { hasGenesis } from '#runtime/room/config/next-epoch.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import type { RoomConfigUpdate } from '#runtime/room/config/config-store.ts';
 import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';

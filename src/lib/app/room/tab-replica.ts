@@ -1,7 +1,7 @@
 /** Adapts this tab's replica for lessons, which drive it with its owner's controls and observe it by its trace. */
 import { hasReplicaSettings } from '#runtime/controls/actions.ts';
-import type { SummarizedStep } from '#runtime/host/trace.ts';
-import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { SummarizedStep } from '#runtime/host/trace/trace.ts';
+import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type {
   LessonReplicaState,

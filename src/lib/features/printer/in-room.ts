@@ -26,7 +26,7 @@ import {
 import type { TimerHandle } from '#runtime/platform/clock.ts';
 import { activityConfigOf } from '#runtime/room/activity.ts';
 import type { ActivityChannel } from '#runtime/room/router.ts';
-import { continuesEpoch } from '#runtime/room/epoch/genesis.ts';
+import { continuesEpoch } from '#runtime/membership/genesis.ts';
 import { runClientProgram } from '#runtime/room/run-client-program.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { EpochHandle, RoomHandle } from '#runtime/room/handle.ts';

@@ -9,8 +9,8 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { isLinkCut, type LinkFault } from '#runtime/controls/link-fault.ts';
-import { isLaterMoment, type LogicalMoment } from '#runtime/host/logical-clock.ts';
-import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
+import { isLaterMoment, type LogicalMoment } from '#runtime/host/trace/logical-clock.ts';
+import type { WireTraceEvent } from '#runtime/host/trace/trace-wire.ts';
 import type { SeatUpdate } from './cluster-events.ts';
 import { RemoteClock } from './remote-clock.ts';
 

@@ -5,17 +5,17 @@
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { convictionIdOf, type Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { sumMessageTotals, type MessageTotals } from '#runtime/host/message-tally.ts';
+import { sumMessageTotals, type MessageTotals } from '#runtime/host/trace/message-tally.ts';
 import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
-import { ForkDetector, type ReportedFork } from '#runtime/room/accountability/fork-detector.ts';
-import { isEpochUnsafe } from '#runtime/room/accountability/tolerance.ts';
+import { ForkDetector, type ReportedFork } from '#runtime/forks/fork-detector.ts';
+import { isEpochUnsafe } from '#runtime/membership/tolerance.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import {
   confirmationsNeededAmong,
   trustedClaimSource,
   type ClaimSource,
-} from '#runtime/room/corroboration.ts';
-import { Membership } from '#runtime/room/membership.ts';
+} from '#runtime/membership/corroboration.ts';
+import { Membership } from '#runtime/membership/membership.ts';
 import type { ClusterEvent, EpochStart, SeatUpdate } from './cluster-events.ts';
 import { SeatTracker, seatStaleMs, type SeatState } from './seat-tracker.ts';
 import { StoreCopySelector, type StoreCopy } from './store-copy-selector.ts';

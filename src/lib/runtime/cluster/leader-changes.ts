@@ -1,7 +1,7 @@
 /** Adds up what the replicas have counted for a leader's change. `LeaderChangeTally` says which messages these are. */
-import type { LeaderChange } from '#runtime/host/leader-change-tally.ts';
-import { sumMessageTotals } from '#runtime/host/message-tally.ts';
-import { highestCorroboratedNumber, type ClaimSource } from '#runtime/room/corroboration.ts';
+import type { LeaderChange } from '#runtime/host/trace/leader-change-tally.ts';
+import { sumMessageTotals } from '#runtime/host/trace/message-tally.ts';
+import { highestCorroboratedNumber, type ClaimSource } from '#runtime/membership/corroboration.ts';
 
 export interface LeaderChangeReport extends ClaimSource {
   readonly leaderChanges: readonly LeaderChange[];

@@ -2,7 +2,7 @@
 import type { ClientId, MemberId } from '#protocols/shared/contract/ids.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import type { ReportedOperation } from '#runtime/room/operations/messages.ts';
+import type { ReportedOperation } from '#runtime/reports/operations.ts';
 import type { OperationsEvent } from '#runtime/room/session-events.ts';
 import { RemoteClock } from './remote-clock.ts';
 

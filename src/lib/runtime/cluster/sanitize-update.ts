@@ -10,7 +10,7 @@ import {
   effectsPerKindMax,
   type WireTraceEffect,
   type WireTraceEvent,
-} from '#runtime/host/trace-wire.ts';
+} from '#runtime/host/trace/trace-wire.ts';
 import type { SeatUpdate, StepBatch } from './cluster-events.ts';
 
 export interface ClusterRoster {

@@ -12,9 +12,9 @@ import {
   type ReplicaSettings,
 } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
-import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
-import { reportedChangesMax, type LeaderChange } from '#runtime/host/leader-change-tally.ts';
-import { sumMessageTotals, type MessageTotals } from '#runtime/host/message-tally.ts';
+import type { UnstoredWrites } from '#runtime/host/storage/disk-cache.ts';
+import { reportedChangesMax, type LeaderChange } from '#runtime/host/trace/leader-change-tally.ts';
+import { sumMessageTotals, type MessageTotals } from '#runtime/host/trace/message-tally.ts';
 import {
   emptyFaultDeclaration,
   type FaultDeclaration,

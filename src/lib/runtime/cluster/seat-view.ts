@@ -5,13 +5,13 @@
 import type { ReplicaId, MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { type ReplicaSettings, noReplicaSettings } from '#runtime/controls/actions.ts';
-import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
+import type { UnstoredWrites } from '#runtime/host/storage/disk-cache.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { DelayReport, TabLagReport } from '#runtime/room/messages.ts';
-import { type ClaimSource, trustedClaimSource } from '#runtime/room/corroboration.ts';
-import type { Membership } from '#runtime/room/membership.ts';
+import { type ClaimSource, trustedClaimSource } from '#runtime/membership/corroboration.ts';
+import type { Membership } from '#runtime/membership/membership.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
-import type { ReportedFork } from '#runtime/room/accountability/fork-detector.ts';
+import type { ReportedFork } from '#runtime/forks/fork-detector.ts';
 import type { SilentPeriod } from './seat-tracker.ts';
 import type { SeatSlowness } from './slowness.ts';
 

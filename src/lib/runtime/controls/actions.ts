@@ -1,6 +1,6 @@
 /**
  * What a person can do to one replica and its client. Buttons, bots and lessons all express it as a {@link ReplicaAction}.
- * A tab performs it in `room/member-replica-controls.ts`, and the simulator in `ui/screens/alone/script-actions.ts`. Both switch over all
+ * A tab performs it in `room/member-replica-controls.ts`, and the simulator in `ui/screens/alone/script/script-actions.ts`. Both switch over all
  * types, so a new action does not compile until both have it.
  */
 import * as v from 'valibot';

@@ -16,10 +16,10 @@ import type { ClientRequest } from '#protocols/shared/contract/service/client.ts
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { MessageSigner } from '#runtime/host/crypto/message-signer.ts';
 import { isPromise, type MaybePromise, type Signer } from '#runtime/host/crypto/signer.ts';
-import { envelopePart } from '#runtime/host/envelope-part.ts';
+import { envelopePart } from '#runtime/host/wire/envelope-part.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
 import type { ReplicaHost } from '#runtime/host/host.ts';
-import type { MessageReceipt } from '#runtime/host/receipts.ts';
+import type { MessageReceipt } from '#runtime/host/trace/receipts.ts';
 import { prepareLieForSigning } from '#runtime/lie/messages.ts';
 import { editMessage, requestForWord, type Editor } from './edit.ts';
 import { MessageList, joined, without, type DeskRow, type DeskRows } from './message-list.ts';

@@ -9,7 +9,7 @@ import type { ClientRequest } from '#protocols/shared/contract/service/client.ts
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { notYetSigned, type Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import type { DecodeResult } from '#runtime/host/wire.ts';
+import type { DecodeResult } from '#runtime/host/wire/wire.ts';
 import { mapStatements, prepareLieForSigning, validateLieMessage } from '#runtime/lie/messages.ts';
 
 export type Change = FieldChange<ReplicaId>;

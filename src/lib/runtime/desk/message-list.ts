@@ -8,7 +8,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
-import { safeMessageSummary } from '#runtime/host/message-summary.ts';
+import { safeMessageSummary } from '#runtime/host/trace/message-summary.ts';
 
 /** The bounds of a desk's memory. Sizes are characters of JSON. */
 export const listLimits = {

@@ -13,7 +13,7 @@ import {
   type RoomEntryOptions,
   type MemberEntryEvent,
 } from '#runtime/room/entry/room-entry.ts';
-import { protocolNameSchema } from '#runtime/room/epoch/genesis.ts';
+import { protocolNameSchema } from '#runtime/membership/genesis.ts';
 import { MemberDirectory } from '#runtime/room/member-directory.ts';
 import { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { noModeration } from '#runtime/room/moderation/moderation-config.ts';

@@ -12,7 +12,7 @@ import type {
 } from '#runtime/hall/group-messages.ts';
 import { ClusterObserver } from './observer.ts';
 import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
-import { ClusterFeed } from '#runtime/cluster/cluster-feed.ts';
+import { ClusterFeed } from '#runtime/chronicle/cluster-feed.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 
 /** A replica counts as committing if it has committed within this many turns of the room's automatic writes, rests aside. */

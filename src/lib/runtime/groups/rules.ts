@@ -13,9 +13,9 @@ import {
   type RoomConfig,
   type SignedRoomConfig,
 } from '#runtime/room/config/room-config.ts';
-import { liarsTolerated } from '#runtime/room/accountability/tolerance.ts';
+import { liarsTolerated } from '#runtime/membership/tolerance.ts';
 import { automaticPaces } from '#runtime/room/epoch/automatic-pace.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import { groupLimits } from '#runtime/hall/group-limits.ts';
 
 /** Bots fill a group up to this many seats: the fewest with which one replica may fail. */

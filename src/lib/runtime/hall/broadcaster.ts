@@ -13,7 +13,7 @@ import {
   type TokenBucket,
 } from '#signaling/rules/token-bucket.ts';
 import type { Ed25519Sign } from '#runtime/host/crypto/ed25519.ts';
-import { encodeJson } from '#runtime/host/wire.ts';
+import { encodeJson } from '#runtime/host/wire/wire.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 import type { HallState, HallBroadcast } from './messages.ts';
 import {

@@ -13,7 +13,7 @@ import {
   type RoomIdentity,
 } from '#signaling/rules/signed-policy.ts';
 import type { KeyAgreement } from '#runtime/host/crypto/key-agreement.ts';
-import { bytesOfJson, decodeJson } from '#runtime/host/wire.ts';
+import { bytesOfJson, decodeJson } from '#runtime/host/wire/wire.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 import type { HallContentSchemas } from './content.ts';
 import type { HallIdentity, HallConnection } from './connection.ts';

@@ -10,7 +10,12 @@ import { hallBroadcastId } from '#signaling/rules/messages.ts';
 import type { GroupAssignment, GroupOrder, GroupStatus } from './group-messages.ts';
 import type { Ed25519Sign } from '#runtime/host/crypto/ed25519.ts';
 import type { KeyAgreement } from '#runtime/host/crypto/key-agreement.ts';
-import { bytesOfJson, encodeJson, validateWithSchema, parseJsonBytes } from '#runtime/host/wire.ts';
+import {
+  bytesOfJson,
+  encodeJson,
+  validateWithSchema,
+  parseJsonBytes,
+} from '#runtime/host/wire/wire.ts';
 import type { PairingAnswer } from './pairing-request.ts';
 import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
 import { HallBroadcaster } from './broadcaster.ts';

@@ -10,8 +10,8 @@ import type {
   Ticks,
   Write,
 } from '#protocols/shared/contract/replica.ts';
-import type { PersistOutcome } from './storage.ts';
-import type { TraceEvent } from './trace.ts';
+import type { PersistOutcome } from './storage/storage.ts';
+import type { TraceEvent } from './trace/trace.ts';
 
 /** Everything that one flush of a turn sends to other replicas and clients. */
 export interface OutgoingMessages<M> {

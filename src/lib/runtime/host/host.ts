@@ -38,16 +38,16 @@ import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { runCoreJob } from './crypto/key-jobs.ts';
 import { ownStatementsIn } from './crypto/signature-claims.ts';
 import type { ReplicaInput, HostEnvironment, Envelope } from './environment.ts';
-import { PendingSends, type PendingSendsContext } from './pending-sends.ts';
-import { LogicalClock } from './logical-clock.ts';
-import { MachineClock } from './machine-clock.ts';
-import type { ReplicaOutbox } from './outbox.ts';
+import { PendingSends, type PendingSendsContext } from './wire/pending-sends.ts';
+import { LogicalClock } from './trace/logical-clock.ts';
+import { MachineClock } from './time/machine-clock.ts';
+import type { ReplicaOutbox } from './wire/outbox.ts';
 import { MessageSigner } from './crypto/message-signer.ts';
 import type { MaybePromise, Signer } from './crypto/signer.ts';
-import type { ReceiptWriter } from './receipts.ts';
-import { isAmong, Timers, type RunningTimer } from './timers.ts';
-import type { TracedCause, TracedEffect } from './trace.ts';
-import { sendingStepAt } from './envelope-part.ts';
+import type { ReceiptWriter } from './trace/receipts.ts';
+import { isAmong, Timers, type RunningTimer } from './time/timers.ts';
+import type { TracedCause, TracedEffect } from './trace/trace.ts';
+import { sendingStepAt } from './wire/envelope-part.ts';
 
 export interface ReplicaHostOptions {
   readonly self: ReplicaId;

@@ -19,8 +19,8 @@ import {
 } from './crypto/signature-claims.ts';
 import type { ReplicaInput, Envelope } from './environment.ts';
 import { isPromise, type MaybePromise, type Verifier } from './crypto/signer.ts';
-import { envelopePart } from './envelope-part.ts';
-import type { InputRefusal } from './receipts.ts';
+import { envelopePart } from './wire/envelope-part.ts';
+import type { InputRefusal } from './trace/receipts.ts';
 
 export interface InboundVerifierOptions<M> {
   /** Verifies signatures. It is `null` in a protocol without them, and messages are then delivered unchecked. */

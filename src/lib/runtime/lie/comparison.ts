@@ -11,8 +11,8 @@ import {
   type FieldValue,
   fieldValueSchema,
   fieldValueText,
-} from '#runtime/host/field-value.ts';
-import { commandsIn } from '#runtime/host/message-summary.ts';
+} from '#runtime/host/trace/field-value.ts';
+import { commandsIn } from '#runtime/host/trace/message-summary.ts';
 
 /** One call of `lie`. */
 export interface LieCall {

@@ -4,7 +4,7 @@
  */
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { ReplicaStepId } from '#runtime/host/trace.ts';
+import type { ReplicaStepId } from '#runtime/host/trace/trace.ts';
 
 /** The data of a step that determines its place in the order. */
 export interface StepPosition {

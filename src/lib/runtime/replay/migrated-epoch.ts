@@ -6,11 +6,11 @@ import * as v from 'valibot';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import type { RecordedEvent } from '#runtime/cluster/record-format.ts';
+import type { RecordedEvent } from '#runtime/chronicle/record-format.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
-import type { LogicalMoment } from '#runtime/host/logical-clock.ts';
-import { eventsPerBatchMax, type WireTraceEvent } from '#runtime/host/trace-wire.ts';
-import { clusterIdOf, epochTimingOf, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { LogicalMoment } from '#runtime/host/trace/logical-clock.ts';
+import { eventsPerBatchMax, type WireTraceEvent } from '#runtime/host/trace/trace-wire.ts';
+import { clusterIdOf, epochTimingOf, type Genesis } from '#runtime/membership/genesis.ts';
 import {
   emptyFaultDeclaration,
   roomMessageSchema,

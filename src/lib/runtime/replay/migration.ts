@@ -2,7 +2,7 @@
  * Turns the recordings of a file without a record (formats 3 and 4) into the events of a record. This file puts the
  * lines of all recordings in order, `tracer.ts` reads those of one, and `migrated-epoch.ts` makes the events.
  */
-import type { RecordedEvent } from '#runtime/cluster/record-format.ts';
+import type { RecordedEvent } from '#runtime/chronicle/record-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { inCausalOrder } from './causal-order.ts';
 import { MigratedEpoch } from './migrated-epoch.ts';

@@ -1,6 +1,6 @@
 /** Reads the first line of a saved run, and its record. Neither needs a core. */
 import { OverBudgetError, inputBudgets } from '#runtime/budget/limits.ts';
-import { RecordReader, type RecordedEvent } from '#runtime/cluster/record-format.ts';
+import { RecordReader, type RecordedEvent } from '#runtime/chronicle/record-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { readGzipLines } from '#runtime/room/recording/gzip-lines.ts';
 import {

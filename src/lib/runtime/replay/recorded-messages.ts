@@ -6,7 +6,7 @@ import {
 } from '#protocols/shared/contract/display/summary.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
-import type { ReplicaStepId } from '#runtime/host/trace.ts';
+import type { ReplicaStepId } from '#runtime/host/trace/trace.ts';
 import type { IncarnationSteps } from './causal-order.ts';
 
 const namedSchema = v.object({ type: messageSummarySchema.entries.name });

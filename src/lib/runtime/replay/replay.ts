@@ -7,7 +7,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Sandbox } from '#protocols/shared/contract/sandbox.ts';
 import { inputBudgets, formatThousands, OverBudgetError } from '#runtime/budget/limits.ts';
 import { timeBudgetMsFor, Stopwatch, type TimeSource } from '#runtime/budget/time-budget.ts';
-import { genesisDigest } from '#runtime/room/epoch/genesis.ts';
+import { genesisDigest } from '#runtime/membership/genesis.ts';
 import {
   isIncarnationHeader,
   isRecordLine,

@@ -15,7 +15,7 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { faultlessDevice } from '#runtime/controls/actions.ts';
-import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
+import { epochSettingOf } from '#runtime/membership/genesis.ts';
 import type {
   RecordingEndReason,
   IncarnationHeader,
@@ -34,7 +34,7 @@ import {
 } from '#runtime/tab/replica/recorder.ts';
 import type { AnyReplica } from '#runtime/tab/replica/switchable-replica.ts';
 import { checksumOfValue } from '#runtime/tab/storage/checksum.ts';
-import { summarizeReplica } from '#runtime/host/replica-summary.ts';
+import { summarizeReplica } from '#runtime/host/trace/replica-summary.ts';
 import { anonymousRunProblem } from './anonymous-run.ts';
 import type { StepPosition, IncarnationSteps } from './causal-order.ts';
 import { isReordered, withOriginalKeyOrder } from './key-order.ts';

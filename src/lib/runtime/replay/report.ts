@@ -1,7 +1,7 @@
 /** The report on a replay, as text, for the command and for the page. */
 import type { ClientMessage } from '#protocols/shared/contract/service/client.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import { safeMessageSummary } from '#runtime/host/message-summary.ts';
+import { safeMessageSummary } from '#runtime/host/trace/message-summary.ts';
 import {
   describeMissingRecording,
   describeRecordGaps,

@@ -1,5 +1,5 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import type { ReplayedRun } from './replay.ts';
 
 /** The names that a saved run has for the seats of `genesis`, in their order. */

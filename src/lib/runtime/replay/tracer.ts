@@ -14,7 +14,7 @@ import type { Effect, Event, Ticks } from '#protocols/shared/contract/replica.ts
 import { commandSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { protocolNamed, type AnyOutline } from '#protocols/registry.ts';
 import { faultlessDevice } from '#runtime/controls/actions.ts';
-import { ExecutedDigests, type ExecutedDigest } from '#runtime/host/executed-digests.ts';
+import { ExecutedDigests, type ExecutedDigest } from '#runtime/host/trace/executed-digests.ts';
 import {
   effectsPerKindMax,
   toWireTraceEvent,
@@ -22,8 +22,8 @@ import {
   wireEffectSchema,
   type WireTraceEffect,
   type WireTraceEvent,
-} from '#runtime/host/trace-wire.ts';
-import type { TracedCause, TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
+} from '#runtime/host/trace/trace-wire.ts';
+import type { TracedCause, TracedEffect, TraceEvent } from '#runtime/host/trace/trace.ts';
 import { listOf, type SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
 import { eventFromRecording } from '#runtime/tab/replica/recorder.ts';
 import { StorePublisher } from '#runtime/tab/replica/store-publisher.ts';

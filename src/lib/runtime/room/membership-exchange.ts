@@ -8,7 +8,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { clusterIdSchema } from '#runtime/host/wire.ts';
+import { clusterIdSchema } from '#runtime/host/wire/wire.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import {
   compareLogFreshness,
@@ -16,7 +16,7 @@ import {
   configurationAtLogEndSchema,
   type Membership,
   type ConfigurationAtLogEnd,
-} from './membership.ts';
+} from '#runtime/membership/membership.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 
 /** The configuration that the sender's tab believes. Facilitators and present or former seats send it. */

@@ -4,7 +4,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { MaybePromise } from '#runtime/host/crypto/signer.ts';
-import { decodeJson } from '#runtime/host/wire.ts';
+import { decodeJson } from '#runtime/host/wire/wire.ts';
 import { typeTagOf, type Activity, type TaggedMessage } from './activity.ts';
 import { refusalForDecodeError, type GuardRefusal } from './guard/member-budgets.ts';
 import { encodeSection, type ClassifiedSection } from './guard/sections.ts';

@@ -7,7 +7,7 @@ import {
   type ProgramOwner,
 } from '#runtime/host/program-runner.ts';
 import { SleepDetector } from '#runtime/platform/clock.ts';
-import { continuesEpoch } from './epoch/genesis.ts';
+import { continuesEpoch } from '#runtime/membership/genesis.ts';
 import type { RoomHandle } from './handle.ts';
 
 /**

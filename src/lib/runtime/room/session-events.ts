@@ -3,18 +3,18 @@ import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { GroupMessage } from './split/messages.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
-import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import type { EntryWriters } from '#runtime/tab/worker-messages.ts';
 import type { ProvedFork } from './accountability/evidence-archive.ts';
 import type { RoomConfigUpdate } from './config/config-store.ts';
-import type { CountedDeed } from './desk/messages.ts';
+import type { CountedDeed } from '#runtime/reports/desk-deeds.ts';
 import type { ReplicaControlsEvent } from './member-replica-controls.ts';
 import type { EpochEvent, EpochRun } from './epoch/epoch-run.ts';
-import type { SummarizedStep } from '#runtime/host/trace.ts';
+import type { SummarizedStep } from '#runtime/host/trace/trace.ts';
 import type { FaultDeclaration, LookBackMessage, MachineReport, StoreReport } from './messages.ts';
-import type { ClientReport } from './operations/messages.ts';
+import type { ClientReport } from '#runtime/reports/operations.ts';
 import type { RollCallMessage } from './roll-call/messages.ts';
 
 /** What the client of `from` says about its operations in the epoch with this number. */

@@ -38,7 +38,7 @@ import { EpochEndReports } from './epoch/epoch-end-reports.ts';
 import { type EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import { hastenFirstElection } from './epoch/first-election.ts';
 import { RoomFreeze } from './epoch/freeze.ts';
-import { genesisDigest, type Genesis } from './epoch/genesis.ts';
+import { genesisDigest, type Genesis } from '#runtime/membership/genesis.ts';
 import { TimeoutStretcher } from './epoch/timeout-stretcher.ts';
 import { Gossip } from './gossip/gossip.ts';
 import { RoomFiles } from './files/room-files.ts';

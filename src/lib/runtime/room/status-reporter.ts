@@ -5,7 +5,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
 import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import { encodeSection } from './guard/sections.ts';

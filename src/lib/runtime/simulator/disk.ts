@@ -4,8 +4,8 @@
  */
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
 import type { ScriptWorld } from '#protocols/shared/checking/schedule.ts';
-import type { LoadedStorage } from '#runtime/host/faulty-storage.ts';
-import { applyWrites, type PersistOutcome } from '#runtime/host/storage.ts';
+import type { LoadedStorage } from '#runtime/host/storage/faulty-storage.ts';
+import { applyWrites, type PersistOutcome } from '#runtime/host/storage/storage.ts';
 import type { FaultCounts } from './faults/counts.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { SeededRandom } from './random.ts';

@@ -1,9 +1,9 @@
 /** The simulator's implementation of `HostEnvironment`, for one incarnation of one replica. */
 import type { Ticks, Write } from '#protocols/shared/contract/replica.ts';
 import type { HostEnvironment, OutgoingMessages } from '#runtime/host/environment.ts';
-import type { LoadedStorage } from '#runtime/host/faulty-storage.ts';
-import type { PersistOutcome } from '#runtime/host/storage.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { LoadedStorage } from '#runtime/host/storage/faulty-storage.ts';
+import type { PersistOutcome } from '#runtime/host/storage/storage.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import type { SkewedClock } from './clock.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { SeededRandom } from './random.ts';

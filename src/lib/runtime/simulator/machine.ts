@@ -10,15 +10,19 @@ import type { Timing } from '#protocols/shared/contract/timing.ts';
 import type { Desk, DeskContext } from '#runtime/desk/desk.ts';
 import type { ReplicaInput, OutgoingMessages } from '#runtime/host/environment.ts';
 import { createKeyJobRunner } from '#runtime/host/crypto/key-jobs.ts';
-import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
-import { FaultyStorage } from '#runtime/host/faulty-storage.ts';
+import type { UnstoredWrites } from '#runtime/host/storage/disk-cache.ts';
+import { FaultyStorage } from '#runtime/host/storage/faulty-storage.ts';
 import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
-import { ReceiptWriter, type MessageReceipt, type ReceiptContext } from '#runtime/host/receipts.ts';
+import {
+  ReceiptWriter,
+  type MessageReceipt,
+  type ReceiptContext,
+} from '#runtime/host/trace/receipts.ts';
 import type { Signer, Verifier } from '#runtime/host/crypto/signer.ts';
-import { recordsInKeyOrder } from '#runtime/host/storage.ts';
-import type { RunningTimer } from '#runtime/host/timers.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import { recordsInKeyOrder } from '#runtime/host/storage/storage.ts';
+import type { RunningTimer } from '#runtime/host/time/timers.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import type { SimulatedDisk, PendingWriteOutcome } from './disk.ts';
 import { SimulatorEnvironment } from './environment.ts';
 import type { EventQueue } from './event-queue.ts';

@@ -14,7 +14,7 @@ import {
 } from './packets.ts';
 import type { EventQueue } from './event-queue.ts';
 import { SeededRandom } from './random.ts';
-import { envelopePart } from '#runtime/host/envelope-part.ts';
+import { envelopePart } from '#runtime/host/wire/envelope-part.ts';
 
 export type SimulatedNetworkOptions = ScriptWorld['network'];
 

@@ -4,7 +4,7 @@ import type { ClientMessage, ClientReply } from '#protocols/shared/contract/serv
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { isSameJson } from '#protocols/shared/kit/same.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
-import { envelopePart } from '#runtime/host/envelope-part.ts';
+import { envelopePart } from '#runtime/host/wire/envelope-part.ts';
 
 export type Packet =
   | { readonly type: 'envelope'; readonly envelope: Envelope<unknown> }

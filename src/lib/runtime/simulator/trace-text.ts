@@ -1,6 +1,6 @@
 /** Describes a run line by line: what each replica received and did. The same script always gives the same text. */
 import type { ClientMessage, ClientReply } from '#protocols/shared/contract/service/client.ts';
-import type { TracedCause, TracedEffect, TraceEvent } from '#runtime/host/trace.ts';
+import type { TracedCause, TracedEffect, TraceEvent } from '#runtime/host/trace/trace.ts';
 
 type Effect = TracedEffect<unknown, unknown>;
 

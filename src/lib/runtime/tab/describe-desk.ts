@@ -9,7 +9,7 @@ import { digestedContentOf, type Editor } from '#runtime/desk/edit.ts';
 import { classifyMessage, type DeskRow } from '#runtime/desk/message-list.ts';
 import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 import type { ReplicaInput } from '#runtime/host/environment.ts';
-import { safeMessageSummary } from '#runtime/host/message-summary.ts';
+import { safeMessageSummary } from '#runtime/host/trace/message-summary.ts';
 import type { DeskView, KnownDigest, RowView } from './desk-view.ts';
 import { describeMessage, describeRequests, payloadSummaryOf } from './message-description.ts';
 

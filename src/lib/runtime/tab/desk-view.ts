@@ -19,7 +19,7 @@ import { untrustedText } from '#protocols/shared/contract/display/untrusted-text
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import type { RoomDeskCommand } from '#runtime/controls/actions.ts';
-import { receiptSchema } from '#runtime/host/receipts.ts';
+import { receiptSchema } from '#runtime/host/trace/receipts.ts';
 import { messageDescriptionSchema } from './message-description.ts';
 
 const rowViewSchema = v.strictObject({

@@ -4,7 +4,7 @@
  * each sender's bytes, and the worker confirms when it has read them. The rest waits at the page (room/guard/guard.ts).
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { unpackedSizeOf } from '#runtime/host/packing.ts';
+import { unpackedSizeOf } from '#runtime/host/wire/packing.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 
 /** The window: how many uncompressed bytes of one sender may be unread. A worker checks that many in about 10 ms. */

@@ -25,8 +25,8 @@ import {
   type FieldValue,
   fieldValueSchema,
   fieldValueText,
-} from '#runtime/host/field-value.ts';
-import { commandsIn } from '#runtime/host/message-summary.ts';
+} from '#runtime/host/trace/field-value.ts';
+import { commandsIn } from '#runtime/host/trace/message-summary.ts';
 
 /** A description shows at most this many fields of a message, or commands of a list of requests. */
 const fieldsMax = 8;

@@ -17,9 +17,9 @@ import {
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { untrustedText } from '#protocols/shared/contract/display/untrusted-text.ts';
 import type { DeviceSettings, RoomDeskCommand } from '#runtime/controls/actions.ts';
-import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
-import type { SummarizedStep } from '#runtime/host/trace.ts';
-import type { TraceDetail } from '#runtime/host/trace-wire.ts';
+import type { UnstoredWrites } from '#runtime/host/storage/disk-cache.ts';
+import type { SummarizedStep } from '#runtime/host/trace/trace.ts';
+import type { TraceDetail } from '#runtime/host/trace/trace-wire.ts';
 import type { AddressedReply } from '#runtime/host/environment.ts';
 import type { ClientId, MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ExecutedSlot } from '#protocols/shared/contract/protocol.ts';
@@ -40,7 +40,7 @@ import type { ThresholdKeyDeal } from '#runtime/host/crypto/threshold-bls.ts';
 import type { ClientLoadOptions } from './client/load.ts';
 import type { DeskView, DeskWatch } from './desk-view.ts';
 import type { DeskDeed } from '#runtime/desk/desk.ts';
-import type { MessageReceipt } from '#runtime/host/receipts.ts';
+import type { MessageReceipt } from '#runtime/host/trace/receipts.ts';
 import type { RoomProtocolName } from '#protocols/registry.ts';
 import type { InitialRights } from '#protocols/shared/contract/service/rights.ts';
 

@@ -3,7 +3,7 @@
   import { page } from '$app/state';
   import { protocolNames } from '#protocols/registry.ts';
   import SimulationPage from '#ui/screens/alone/SimulationPage.svelte';
-  import { runningClusterSetup } from '#ui/screens/alone/scenarios.ts';
+  import { runningClusterSetup } from '#ui/screens/alone/setups/scenarios.ts';
   import NotFound from '#ui/base/site/NotFound.svelte';
 
   const protocol = $derived(protocolNames.find((name) => name === page.params.protocol));

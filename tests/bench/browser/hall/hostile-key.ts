@@ -7,7 +7,7 @@ import {
   openWelcome,
   type GuestCipher,
 } from '#runtime/hall/sealed-frames.ts';
-import { bytesOfJson } from '#runtime/host/wire.ts';
+import { bytesOfJson } from '#runtime/host/wire/wire.ts';
 import { browserThreadPlatform } from '#runtime/platform/browser-thread.ts';
 import {
   openScriptedConnection,

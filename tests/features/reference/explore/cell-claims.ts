@@ -6,7 +6,7 @@ import type { ComparisonCell } from '#features/reference/explore/comparison/side
 import { checkLinearizability } from '#protocols/shared/checking/linearizability/index.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { parseScriptLink } from '#runtime/simulator/scripts/script-link.ts';
-import { endpointNameIn, protocolOfScript } from '#ui/screens/alone/script-text.ts';
+import { endpointNameIn, protocolOfScript } from '#ui/screens/alone/script/script-text.ts';
 import { present } from '../../../setup/present.ts';
 
 export function parseLink(href: string | null) {

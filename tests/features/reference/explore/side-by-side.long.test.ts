@@ -10,7 +10,7 @@ import {
   type ProtocolMeasurements,
 } from '#features/reference/explore/comparison/measure-protocol.ts';
 import { comparisonFaults } from '#features/reference/explore/comparison/faults.ts';
-import { loadScenarioGalleries } from '#ui/screens/alone/scenarios.ts';
+import { loadScenarioGalleries } from '#ui/screens/alone/setups/scenarios.ts';
 import {
   comparisonAddress,
   comparisonColumnOf,

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { families, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
-import { setupWithLie, setupWithBug } from '#ui/screens/alone/faulty-setups.ts';
-import { loadScenario } from '#ui/screens/alone/scenarios.ts';
+import { setupWithLie, setupWithBug } from '#ui/screens/alone/setups/faulty-setups.ts';
+import { loadScenario } from '#ui/screens/alone/setups/scenarios.ts';
 import { loadProtocolArticle } from '#features/reference/protocol-pages/article.ts';
 import { protocolGroups } from '#features/reference/protocol-pages/groups.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';

@@ -40,7 +40,7 @@ import { publicLessonView } from '#features/workshop/ui/lessons/view.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { sceneLimits, type ClusterScene } from '#runtime/hall/cluster-scene.ts';
 import { hostMessageRules } from '#runtime/hall/message-table.ts';
-import { bytesOfJson, decodeJson, encodeJson } from '#runtime/host/wire.ts';
+import { bytesOfJson, decodeJson, encodeJson } from '#runtime/host/wire/wire.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
 import { nameLimits } from '#signaling/rules/names.ts';

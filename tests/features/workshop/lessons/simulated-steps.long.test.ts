@@ -12,7 +12,7 @@ import { Ballots } from '#features/workshop/lessons/votes/ballots.ts';
 import { AloneLessonPlayer } from '#features/workshop/ui/lessons/alone/alone-lesson-player.svelte.ts';
 import { SimulatedLesson } from '#features/workshop/ui/lessons/alone/simulated-lesson.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
+import { simulatedMemberNames } from '#ui/screens/alone/setups/scenarios.ts';
 import { lessonRows } from './lesson-rows.ts';
 import { present } from '../../../setup/present.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';

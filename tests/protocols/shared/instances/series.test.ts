@@ -19,7 +19,7 @@ import {
   takeInput,
 } from '#protocols/shared/instances/series.ts';
 import { instanceTerms } from '#protocols/shared/instances/terms.ts';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import { r, roster } from '../../fixtures/ids.ts';
 
 const values = ['tea', 'soup'] as const;

@@ -27,7 +27,7 @@ import {
 import * as rules from '#protocols/shared/kit/agreement/rules.ts';
 import type { VerificationContext } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed, Statement } from '#protocols/shared/kit/signatures/signed.ts';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import { r, roster } from '../../fixtures/ids.ts';
 import { signed, signAll } from '../../pbft/statements.ts';
 

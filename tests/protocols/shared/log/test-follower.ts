@@ -12,7 +12,7 @@ import type { ProxyMessage } from '#protocols/shared/log/messages.ts';
 import * as rules from '#protocols/shared/log/rules.ts';
 import { compact } from '#protocols/shared/log/snapshots.ts';
 import { initialLogState, type LeaderHooks } from '#protocols/shared/log/state.ts';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import { r, roster } from '../../fixtures/ids.ts';
 import { entriesAfter } from '../../fixtures/log-test-bench.ts';
 import { testService } from '../../fixtures/service.ts';

@@ -13,7 +13,7 @@ import { historyDigestOf, snapshotFromChunks } from '#protocols/shared/slots/exe
 import { loadStableCheckpoint, resumeSigning } from '#protocols/shared/slots/replica.ts';
 import * as rules from '#protocols/shared/slots/rules.ts';
 import { sendMissingHistory } from '#protocols/shared/slots/serving.ts';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import {
   diskKeysOf,
   noteLines,

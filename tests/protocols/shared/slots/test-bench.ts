@@ -17,7 +17,7 @@ import { onSlotMessage } from '#protocols/shared/slots/replica.ts';
 import * as rules from '#protocols/shared/slots/rules.ts';
 import { type SlotsCore, initialSlotState, type SlotState } from '#protocols/shared/slots/state.ts';
 import { updateTransfer } from '#protocols/shared/slots/transfer.ts';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import { assertSchemasAccept } from '../../fixtures/format-effects.ts';
 import { put, r, roster } from '../../fixtures/ids.ts';
 import { batch, checkpoint, signedRequest, signAll } from '../../pbft/statements.ts';

@@ -3,7 +3,7 @@ import { lyingDisk, slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
 import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import type { ReplicaControl } from '#ui/panels/controls/replica-buttons.ts';
-import { loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
+import { loadLieMenu } from '#ui/cluster/lies/menu/lie-and-bug-menus.ts';
 import { isLeading } from '#runtime/cluster/seat-view.ts';
 import type { Person } from '../../person.ts';
 import {

@@ -7,7 +7,7 @@ import {
   seatsForOneFault,
   type RoomProtocolName,
 } from '#protocols/registry.ts';
-import { rosterProblem } from '#runtime/room/epoch/genesis.ts';
+import { rosterProblem } from '#runtime/membership/genesis.ts';
 import { seatOrder } from '#ui/panels/bots/bot-seats.ts';
 import type { EpochChoice } from '#ui/panels/epoch/epoch-choice.ts';
 import type { RoomView } from '#ui/screens/room/room-view.ts';

@@ -24,7 +24,7 @@ import {
 } from '#runtime/hall/sealed-frames.ts';
 import type { Ed25519Sign } from '#runtime/host/crypto/ed25519.ts';
 import type { KeyAgreement } from '#runtime/host/crypto/key-agreement.ts';
-import { bytesOfJson, parseJsonBytes } from '#runtime/host/wire.ts';
+import { bytesOfJson, parseJsonBytes } from '#runtime/host/wire/wire.ts';
 import type { PagePlatform, Socket } from '#runtime/platform/platform.ts';
 import type { Identity } from '#runtime/room/seats/identity.ts';
 import { buildVersion } from '#runtime/version/version.ts';

@@ -2,9 +2,9 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { sendingStepAt } from '#runtime/host/envelope-part.ts';
-import { safeMessageSummary } from '#runtime/host/message-summary.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import { sendingStepAt } from '#runtime/host/wire/envelope-part.ts';
+import { safeMessageSummary } from '#runtime/host/trace/message-summary.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import { TabEnvironment } from '#runtime/tab/replica/tab-environment.ts';
 import { type PhaseCaption, phaseCaptionOf } from '#ui/cluster/headline/phase-caption.ts';
 import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';

@@ -8,7 +8,7 @@ import {
   type Statement,
 } from '#protocols/shared/kit/signatures/signed.ts';
 import { transcriptLines } from '#protocols/shared/kit/evidence/transcript.ts';
-import { genesisText, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import { genesisText, type Genesis } from '#runtime/membership/genesis.ts';
 import type { Identity } from '#runtime/room/seats/identity.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
 import { storedFormats } from '#runtime/version/formats.ts';

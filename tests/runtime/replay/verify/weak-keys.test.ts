@@ -5,7 +5,7 @@ import { doubleVote } from '#protocols/pbft/evidence.ts';
 import { buildEvidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import { checkTranscript } from '#runtime/replay/verify/transcript.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
-import { genesisText, type Genesis } from '#runtime/room/epoch/genesis.ts';
+import { genesisText, type Genesis } from '#runtime/membership/genesis.ts';
 import { PlaybackEvidence } from '#ui/screens/saved-run/playback-evidence.ts';
 import { commit } from '../../../protocols/pbft/forensic-statements.ts';
 import { weakMembers } from '../../room/weak-keys.ts';

@@ -5,7 +5,7 @@ import { sampleSource } from '#protocols/own/sample.ts';
 import { replayJob, type ForeignCodeMode } from '#runtime/replay/jobs.ts';
 import { replaySavedRun } from '#runtime/replay/replay.ts';
 import { replayingSandbox } from '#runtime/replay/recorded-sandbox.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import { Anonymizer } from '#runtime/room/recording/anonymizer.ts';
 import type { IncarnationHeader } from '#runtime/room/recording/saved-run-format.ts';
 import { concatChunks, encodeJsonLine } from '#runtime/room/recording/gzip-lines.ts';

@@ -1,6 +1,6 @@
 /** Races, budgets and memory: what the guard does besides reading a row. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { decodeJson } from '#runtime/host/wire.ts';
+import { decodeJson } from '#runtime/host/wire/wire.ts';
 import { FutureEpochMessages } from '#runtime/room/accountability/future-epoch-messages.ts';
 import { withEpochEndReport, type EpochEndReport } from '#runtime/room/epoch/base-state.ts';
 import { firstMuteMs } from '#runtime/room/guard/member-budgets.ts';

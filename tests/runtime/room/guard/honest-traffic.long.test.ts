@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { quietWorld, stepsAt, type ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
-import { unpackedSizeOf } from '#runtime/host/packing.ts';
+import { EnvelopeCodec } from '#runtime/host/wire/envelope-codec.ts';
+import { unpackedSizeOf } from '#runtime/host/wire/packing.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { deviceReportIntervalMs } from '#runtime/room/entry/device-report.ts';
 import {

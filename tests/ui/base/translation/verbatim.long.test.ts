@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { describeCommand, shortCommand } from '#protocols/shared/contract/service/command-text.ts';
 import { fieldsOf, storeOps, type Command } from '#protocols/shared/contract/service/commands.ts';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
-import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
+import { simulatedMemberNames } from '#ui/screens/alone/setups/scenarios.ts';
 import { splitAtGlossaryWords } from '#ui/base/kit/glossary/glossary.ts';
 import { markCommandVerbatim } from '#ui/cluster/model/untrusted/mark-verbatim.ts';
 import {

@@ -7,8 +7,8 @@ import {
   type Script,
   type ScriptAction,
 } from '#protocols/shared/checking/schedule.ts';
-import { effectsPerKindMax, toWireTraceEvent } from '#runtime/host/trace-wire.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import { effectsPerKindMax, toWireTraceEvent } from '#runtime/host/trace/trace-wire.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import type { TracedStep } from '#runtime/cluster/causal-order.ts';

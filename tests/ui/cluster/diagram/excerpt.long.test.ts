@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { diagramExcerptOf, type ExcerptOptions } from '#ui/cluster/diagram/excerpt.ts';
 import type { SpaceTimeView } from '#ui/cluster/model/events/space-time-chart.ts';
-import { clusterSetup, loadScenario } from '#ui/screens/alone/scenarios.ts';
+import { clusterSetup, loadScenario } from '#ui/screens/alone/setups/scenarios.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';
 import { playTimeline } from '../../screens/alone/timeline-helpers.ts';
 

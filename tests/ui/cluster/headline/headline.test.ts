@@ -6,7 +6,7 @@ import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { captionOf, headlineOf } from '#ui/cluster/headline/headline.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { type HeadlineContext, newsMs, standstillMs } from '#ui/cluster/headline/situation.ts';
-import type { LiarView } from '#ui/cluster/lies/forensics.ts';
+import type { LiarView } from '#ui/cluster/lies/evidence/forensics.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';

@@ -16,10 +16,10 @@ import {
   provenLie,
   reportedLie,
   withoutLiar,
-} from '#ui/cluster/lies/drawn-lie.ts';
+} from '#ui/cluster/lies/told/drawn-lie.ts';
 import { ProposalIndex } from '#ui/cluster/model/events/proposal-index.ts';
 import { describeDrawnLie, lieCaptionOf } from '#ui/cluster/stage/ring/lie-layout.ts';
-import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
+import { simulatedPicture } from '#ui/screens/alone/views/simulated-picture.ts';
 import { r } from '../../../protocols/fixtures/ids.ts';
 import { present } from '../../../setup/present.ts';
 import { seatFixture, summaryFixture, testMemberId } from '../model/fixtures.ts';

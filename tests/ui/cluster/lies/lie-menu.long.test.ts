@@ -4,7 +4,11 @@ import { quietWorld, stepsAt, type ScriptStep } from '#protocols/shared/checking
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { runScript } from '#runtime/simulator/run.ts';
-import { frontLiesCount, lieGroupsOf, loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
+import {
+  frontLiesCount,
+  lieGroupsOf,
+  loadLieMenu,
+} from '#ui/cluster/lies/menu/lie-and-bug-menus.ts';
 import { lieInPresentTense } from '#ui/cluster/lies/lie-text.ts';
 import { harnessOf, protocolsWithLies } from '../../../protocols/fixtures/harnesses.ts';
 import { nonEmpty, present } from '../../../setup/present.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { LieWords } from '#protocols/shared/checking/behaviour.ts';
 import { repeatedLie, withLiarFirst } from '#runtime/room/accountability/repeated-lie.ts';
-import { lieWordsBesides, twoWordsProblem } from '#ui/cluster/lies/two-words.ts';
+import { lieWordsBesides, twoWordsProblem } from '#ui/cluster/lies/menu/two-words.ts';
 
 test.each([
   [['soup'], ['pizza', 'sushi']],

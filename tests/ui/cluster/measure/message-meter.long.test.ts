@@ -1,6 +1,6 @@
 /** Messages per decision, measured from what replicas send, beside theory. */
 import { describe, expect, test } from 'vitest';
-import { sumMessageTotals, MessageTally } from '#runtime/host/message-tally.ts';
+import { sumMessageTotals, MessageTally } from '#runtime/host/trace/message-tally.ts';
 import { crashTerms } from '#protocols/shared/contract/display/terms.ts';
 import {
   measuredDecisionsMin,

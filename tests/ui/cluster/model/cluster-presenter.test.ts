@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
-import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
+import type { WireTraceEvent } from '#runtime/host/trace/trace-wire.ts';
 import { testMemberId } from './fixtures.ts';
 import { traceBatchOf } from './trace-fixtures.ts';
 import type { SeatUpdate } from '#runtime/cluster/cluster-events.ts';

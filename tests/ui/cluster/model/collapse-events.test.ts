@@ -4,7 +4,7 @@ import { stepsAt } from '#protocols/shared/checking/schedule.ts';
 import { findDuplicateCommand } from '#ui/cluster/stage/log/log-rows.ts';
 import { collapseEvents } from '#ui/cluster/model/events/collapse-events.ts';
 import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
-import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
+import { clusterSetup } from '#ui/screens/alone/setups/scenarios.ts';
 import { seatFixture } from './fixtures.ts';
 import { playTimeline, putAction } from '../../screens/alone/timeline-helpers.ts';
 

@@ -11,9 +11,13 @@ import { stripLogsOf } from '#ui/cluster/stage/log/log-strip.ts';
 import { headlineOf } from '#ui/cluster/headline/headline.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { seatSentence } from '#ui/cluster/stage/captions.ts';
-import { toWireTraceEvent, traceBatchSchema, type TraceBatch } from '#runtime/host/trace-wire.ts';
-import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
-import { confirmationsNeededAmong } from '#runtime/room/corroboration.ts';
+import {
+  toWireTraceEvent,
+  traceBatchSchema,
+  type TraceBatch,
+} from '#runtime/host/trace/trace-wire.ts';
+import { epochSettingOf } from '#runtime/membership/genesis.ts';
+import { confirmationsNeededAmong } from '#runtime/membership/corroboration.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
@@ -21,8 +25,8 @@ import { instanceRows } from '#ui/cluster/model/consensus-instances.ts';
 import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
-import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
-import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
+import { clusterSetup } from '#ui/screens/alone/setups/scenarios.ts';
+import { SimulationTimeline } from '#ui/screens/alone/frames/simulation-timeline.ts';
 import { testMemberId, seatFixture } from './fixtures.ts';
 import { traceBatchOf } from './trace-fixtures.ts';
 import {

@@ -2,11 +2,11 @@
 import { expect, test, vi } from 'vitest';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { ExecutedDigests } from '#runtime/host/executed-digests.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
-import { trustedClaimSource } from '#runtime/room/corroboration.ts';
+import { ExecutedDigests } from '#runtime/host/trace/executed-digests.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
+import { trustedClaimSource } from '#runtime/membership/corroboration.ts';
 import type { SimulatedMachine } from '#runtime/simulator/machine.ts';
-import { ForkDetector, digestsPerSeatMax } from '#runtime/room/accountability/fork-detector.ts';
+import { ForkDetector, digestsPerSeatMax } from '#runtime/forks/fork-detector.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { EventLogger } from '#ui/cluster/model/events/event-logger.ts';
 import { logProtocols } from '../../../protocols/fixtures/harnesses.ts';

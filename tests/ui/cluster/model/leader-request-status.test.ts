@@ -4,7 +4,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
-import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
+import type { WireTraceEvent } from '#runtime/host/trace/trace-wire.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { LeaderRequestStatus } from '#ui/cluster/model/events/leader-request-status.ts';
 import { logEntryFixture, testMemberId, summaryFixture } from './fixtures.ts';

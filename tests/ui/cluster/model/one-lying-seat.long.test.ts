@@ -5,7 +5,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { raft } from '#protocols/raft/protocol.ts';
-import type { WireTraceEffect, TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { WireTraceEffect, TraceBatch } from '#runtime/host/trace/trace-wire.ts';
 import {
   agreedEpochEndOf,
   withEpochEndReport,
@@ -17,7 +17,7 @@ import { testMemberId, seatFixture, summaryFixture } from './fixtures.ts';
 import { traceBatchOf } from './trace-fixtures.ts';
 import { bySuiteSize } from '../../../setup/suite-size.ts';
 import { presenterFixture } from './presenter-fixture.ts';
-import { Membership } from '#runtime/room/membership.ts';
+import { Membership } from '#runtime/membership/membership.ts';
 
 const ana = testMemberId(0);
 const ben = testMemberId(1);

@@ -1,6 +1,6 @@
 /** The presenter of one epoch, under a clock that the test sets. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { ClusterPresenter } from '#ui/cluster/model/cluster-presenter.ts';
 import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';

@@ -1,6 +1,6 @@
 /** Small cuts for tests that need only a step or two. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { TraceBatch } from '#runtime/host/trace-wire.ts';
+import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
 import type { ConsistentCut } from '#runtime/cluster/causal-order.ts';
 import { summaryFixture } from './fixtures.ts';
 

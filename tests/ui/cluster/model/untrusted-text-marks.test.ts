@@ -14,7 +14,7 @@ import {
 import { event, eventTable, number } from '#protocols/shared/contract/display/events.ts';
 import { untrustedText, schemaMarkOf } from '#protocols/shared/contract/display/untrusted-text.ts';
 import { textSchema } from '#protocols/shared/contract/display/summary.ts';
-import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
+import { traceBatchSchema } from '#runtime/host/trace/trace-wire.ts';
 import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
 import { machineReportSchema } from '#runtime/room/messages.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';

@@ -4,7 +4,7 @@ import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { clockAhead, conflictingWrites } from '#protocols/noconsensus/faults/schedules.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { memberOfClient } from '#runtime/simulator/client-members.ts';
-import { machineViewsOf } from '#ui/screens/alone/simulated-picture.ts';
+import { machineViewsOf } from '#ui/screens/alone/views/simulated-picture.ts';
 import { clockForecast } from '#ui/panels/controls/device/clock-forecast.ts';
 import { seatColour } from '#ui/base/kit/graphics/colours.ts';
 import { emptyPeopleDirectory } from '#ui/cluster/model/people-context.ts';

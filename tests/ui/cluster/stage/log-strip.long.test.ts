@@ -11,8 +11,8 @@ import {
   type StripCard,
 } from '#ui/cluster/stage/log/log-strip.ts';
 import { replicaLookOf } from '#ui/cluster/stage/ring/seat-look.ts';
-import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
-import { machineViewsOf } from '#ui/screens/alone/simulated-picture.ts';
+import { clusterSetup } from '#ui/screens/alone/setups/scenarios.ts';
+import { machineViewsOf } from '#ui/screens/alone/views/simulated-picture.ts';
 import { logProtocols } from '../../../protocols/fixtures/harnesses.ts';
 import { present } from '../../../setup/present.ts';
 import { playTimeline } from '../../screens/alone/timeline-helpers.ts';

@@ -1,7 +1,7 @@
 /** Nothing in the ring covers anything else, whatever its size and its box. */
 import { describe, expect, test } from 'vitest';
-import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
-import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
+import type { DrawnLie } from '#ui/cluster/lies/told/drawn-lie.ts';
+import type { LieVersion } from '#ui/cluster/lies/told/lie-versions.ts';
 import { haloRadii } from '#ui/cluster/signs/proportions.ts';
 import {
   centreOf,

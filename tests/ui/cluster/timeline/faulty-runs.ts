@@ -1,9 +1,9 @@
 /** Simulated runs in which clients write through one fault, with all that really happened in them. */
 import { explanationOf } from '#ui/cluster/timeline/explanation.ts';
 import { timelineOf } from '#ui/cluster/timeline/timeline.ts';
-import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
-import { protocolOfScript } from '#ui/screens/alone/script-text.ts';
-import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
+import { clusterSetup } from '#ui/screens/alone/setups/scenarios.ts';
+import { protocolOfScript } from '#ui/screens/alone/script/script-text.ts';
+import { SimulationTimeline } from '#ui/screens/alone/frames/simulation-timeline.ts';
 
 export const faultAt = 6_000;
 export const healAt = 14_000;

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { quietWorld, stepsAt, type Script } from '#protocols/shared/checking/schedule.ts';
 import { logTailMax, type ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
+import { simulatedPicture } from '#ui/screens/alone/views/simulated-picture.ts';
 import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
 import { representativeSeatOf } from '#ui/cluster/model/confirmed-state.ts';
 import { emptyPeopleDirectory } from '#ui/cluster/model/people-context.ts';

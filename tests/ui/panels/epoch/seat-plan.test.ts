@@ -1,7 +1,7 @@
 /** How many seats a cluster gets, and what is said about them. */
 import { expect, test } from 'vitest';
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
-import { rosterProblem } from '#runtime/room/epoch/genesis.ts';
+import { rosterProblem } from '#runtime/membership/genesis.ts';
 import { describeTolerance, startLabel } from '#ui/panels/epoch/epoch-text.ts';
 import { planSeats, type SeatRequest } from '#ui/panels/epoch/seat-plan.ts';
 import { testMemberId } from '../../cluster/model/fixtures.ts';

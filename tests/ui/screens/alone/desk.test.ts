@@ -7,7 +7,11 @@ import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import type { DeskCommand } from '#runtime/tab/desk-view.ts';
 import { branchTreeOf } from '#ui/screens/alone/branches/branch-tree.ts';
 import { simulatedDeskView } from '#ui/screens/alone/desk/desk-view.ts';
-import { clusterSetup, runningClusterSetup, setupFromLink } from '#ui/screens/alone/scenarios.ts';
+import {
+  clusterSetup,
+  runningClusterSetup,
+  setupFromLink,
+} from '#ui/screens/alone/setups/scenarios.ts';
 import { SimulatedCluster } from '#ui/screens/alone/simulated-cluster.svelte.ts';
 import { present } from '../../../setup/present.ts';
 import { playTimeline } from './timeline-helpers.ts';

@@ -2,8 +2,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { tabStorage } from '#runtime/platform/site-data.ts';
 import { otherEndWarning } from '#runtime/simulator/scripts/end-digest.ts';
-import { keepRun, keptCharactersMax, keptRunAt } from '#ui/screens/alone/kept-runs.ts';
-import { clusterSetup, loadScenario } from '#ui/screens/alone/scenarios.ts';
+import { keepRun, keptCharactersMax, keptRunAt } from '#ui/screens/alone/script/kept-runs.ts';
+import { clusterSetup, loadScenario } from '#ui/screens/alone/setups/scenarios.ts';
 import {
   SimulatedCluster,
   type ClusterSnapshot,

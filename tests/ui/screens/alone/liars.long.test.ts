@@ -5,8 +5,8 @@ import { playTimeline, putAction } from './timeline-helpers.ts';
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { ProposalIndex, recentProposalsMax } from '#ui/cluster/model/events/proposal-index.ts';
 import { convictionViewOf } from '#ui/cluster/model/events/evidence-views.ts';
-import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
-import type { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
+import { simulatedPicture } from '#ui/screens/alone/views/simulated-picture.ts';
+import type { SimulationTimeline } from '#ui/screens/alone/frames/simulation-timeline.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
 
 const behaviour = { to: null, with: [], when: null };

@@ -1,7 +1,7 @@
 /** *Measured* in a simulated cluster. */
 import { expect, test } from 'vitest';
 import { quietWorld, stepsAt } from '#protocols/shared/checking/schedule.ts';
-import { messageCountsAt } from '#ui/screens/alone/measurements.ts';
+import { messageCountsAt } from '#ui/screens/alone/frames/measurements.ts';
 import { playTimeline, putAction } from './timeline-helpers.ts';
 
 test('a view change is counted by kind, and a moment before it does not show it', async () => {

@@ -6,7 +6,7 @@ import {
   loadScenarioGalleries,
   loadScenario,
   scenarioTaskAt,
-} from '#ui/screens/alone/scenarios.ts';
+} from '#ui/screens/alone/setups/scenarios.ts';
 import {
   comparisonAddress,
   parseComparisonPath,

@@ -4,9 +4,9 @@ import type { ReplicaAction } from '#runtime/controls/actions.ts';
 import { noLinkFault, type LinkFault } from '#runtime/controls/link-fault.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
 import { writeLineOf } from '#ui/panels/controls/commands/write-line.ts';
-import { simulatedControlsView } from '#ui/screens/alone/controls-view.ts';
-import { scriptActionsOf } from '#ui/screens/alone/script-actions.ts';
-import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
+import { simulatedControlsView } from '#ui/screens/alone/views/controls-view.ts';
+import { scriptActionsOf } from '#ui/screens/alone/script/script-actions.ts';
+import { clusterSetup } from '#ui/screens/alone/setups/scenarios.ts';
 import { applyActions, playTimeline } from './timeline-helpers.ts';
 
 /** Performs the actions on the first of three machines. `steps` are those of the last action. */

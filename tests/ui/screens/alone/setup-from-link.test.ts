@@ -4,7 +4,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { otherEndWarning, withEndDigest } from '#runtime/simulator/scripts/end-digest.ts';
 import type { StoredScript } from '#runtime/simulator/scripts/script-check.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
-import { setupFromLink } from '#ui/screens/alone/scenarios.ts';
+import { setupFromLink } from '#ui/screens/alone/setups/scenarios.ts';
 import { SimulatedCluster } from '#ui/screens/alone/simulated-cluster.svelte.ts';
 import { linkPayloadOf } from '../../../runtime/budget/hostile-scripts.ts';
 import { playTimeline } from './timeline-helpers.ts';

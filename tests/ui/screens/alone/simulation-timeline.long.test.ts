@@ -11,19 +11,19 @@ import {
   partitionActions,
   scriptActionsOf,
   unfreezeActions,
-} from '#ui/screens/alone/script-actions.ts';
+} from '#ui/screens/alone/script/script-actions.ts';
 import { branchTreeOf } from '#ui/screens/alone/branches/branch-tree.ts';
 import { waitingRowId } from '#ui/screens/alone/desk/desk-steps.ts';
 import { simulatedDeskView } from '#ui/screens/alone/desk/desk-view.ts';
 import { findDecisiveEvent } from '#ui/screens/alone/branches/decisive-event.ts';
-import { timelineFrameDigest } from '#ui/screens/alone/timeline-frame.ts';
+import { timelineFrameDigest } from '#ui/screens/alone/frames/timeline-frame.ts';
 import {
   subjectiveMachineViews,
   machineViewsOf,
   simulatedPartition,
-} from '#ui/screens/alone/simulated-picture.ts';
-import { clusterSetup, loadScenario } from '#ui/screens/alone/scenarios.ts';
-import type { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
+} from '#ui/screens/alone/views/simulated-picture.ts';
+import { clusterSetup, loadScenario } from '#ui/screens/alone/setups/scenarios.ts';
+import type { SimulationTimeline } from '#ui/screens/alone/frames/simulation-timeline.ts';
 import {
   applyActions,
   runToCompletion,

@@ -1,9 +1,9 @@
 /** Plays scripts as the page does, and reads their frames. */
 import type { ScriptAction, Script } from '#protocols/shared/checking/schedule.ts';
 import { putValueOf } from '#ui/cluster/model/batch-text.ts';
-import type { TimelineFrame } from '#ui/screens/alone/timeline-frame.ts';
-import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
-import { protocolOfScript } from '#ui/screens/alone/script-text.ts';
+import type { TimelineFrame } from '#ui/screens/alone/frames/timeline-frame.ts';
+import { SimulationTimeline } from '#ui/screens/alone/frames/simulation-timeline.ts';
+import { protocolOfScript } from '#ui/screens/alone/script/script-text.ts';
 
 export function runToCompletion<T>(work: Generator<number, T>): T {
   for (;;) {

@@ -6,12 +6,12 @@ import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { EntrySummary, ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { safeMessageSummary } from '#runtime/host/message-summary.ts';
-import { Membership } from '#runtime/room/membership.ts';
+import { safeMessageSummary } from '#runtime/host/trace/message-summary.ts';
+import { Membership } from '#runtime/membership/membership.ts';
 import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
 import { messagesInPacket } from '#runtime/simulator/packets.ts';
-import { runningClusterSetup } from '#ui/screens/alone/scenarios.ts';
-import { endpointNameIn } from '#ui/screens/alone/script-text.ts';
+import { runningClusterSetup } from '#ui/screens/alone/setups/scenarios.ts';
+import { endpointNameIn } from '#ui/screens/alone/script/script-text.ts';
 import type { InFlightMessage } from '#ui/cluster/model/in-flight-messages.ts';
 import { isSeatAlive, isLeading, seatView, type SeatView } from '#runtime/cluster/seat-view.ts';
 

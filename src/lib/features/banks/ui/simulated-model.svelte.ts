@@ -11,7 +11,7 @@ import {
 } from '#features/banks/simulation/simulated-banks.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
-import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
+import { simulatedMemberNames } from '#ui/screens/alone/setups/scenarios.ts';
 import { BankLog } from './bank-log.ts';
 import { bankPhoneViewOf, type BanksView } from './view.ts';
 

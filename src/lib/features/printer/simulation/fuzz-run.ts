@@ -10,7 +10,7 @@ import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { linesPerPage } from '#features/printer/program/paper.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import type { PrintRequest } from '#features/printer/device/messages.ts';
 import { membersOf } from '#runtime/simulator/checks/convergence.ts';
 import { faultsForClientPrograms } from '#runtime/simulator/faults/client-program-faults.ts';

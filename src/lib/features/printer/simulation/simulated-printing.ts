@@ -4,7 +4,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { lockRules, type LockRules } from '#features/printer/program/rules.ts';
 import { timeToLiveOf, type TimeToLive } from '#features/printer/program/time-to-live.ts';
 import { ChangeFeed, type WatchEvent, type WatchUpdate } from '#protocols/shared/programs/watch.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import { PrintClient } from '#features/printer/device/print-client.ts';
 import {
   printerTickMs,

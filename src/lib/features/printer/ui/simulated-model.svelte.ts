@@ -5,7 +5,7 @@ import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import type { PrintClientCommand, PrinterSwitches } from '#features/printer/device/messages.ts';
 import { SimulatedPrinting } from '#features/printer/simulation/simulated-printing.ts';
 import { Simulation } from '#runtime/simulator/simulation.ts';
-import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
+import { simulatedMemberNames } from '#ui/screens/alone/setups/scenarios.ts';
 import type { PrintClientActions, PrinterUsers } from './view.ts';
 
 /** The number of replicas. PBFT needs four to tolerate one fault. */

@@ -5,10 +5,10 @@ import type { Guide } from '#protocols/shared/contract/display/guide.ts';
 import { familyOf, protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
-import { scenarioLinks } from '#ui/screens/alone/scenarios.ts';
+import { scenarioLinks } from '#ui/screens/alone/setups/scenarios.ts';
 import { courseParts } from '#features/workshop/ui/learn/contents.ts';
 import { lessonAddress } from '#features/workshop/ui/learn/completion.ts';
-import { loadLieMenu } from '#ui/cluster/lies/lie-and-bug-menus.ts';
+import { loadLieMenu } from '#ui/cluster/lies/menu/lie-and-bug-menus.ts';
 import { protocolKeyFiguresOf, type ProtocolKeyFigure } from './key-figures.ts';
 
 export interface ArticleLink {

@@ -16,12 +16,12 @@ import {
   type AnyProtocol,
   type ProtocolName,
 } from '#protocols/registry.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import { endDigestOf } from '#runtime/simulator/scripts/end-digest.ts';
 import type { StoredScript } from '#runtime/simulator/scripts/script-check.ts';
 import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
-import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
+import { simulatedMemberNames } from '#ui/screens/alone/setups/scenarios.ts';
 
 /** Every message takes this long, and disks take no time. So messages travel in steps, as papers draw them. */
 const delayTicks = 100;

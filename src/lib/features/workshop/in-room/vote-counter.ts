@@ -13,7 +13,7 @@ import {
   type Workshop,
 } from '#features/workshop/lessons/messages.ts';
 import type { OwnAudienceVotes, AudienceVote } from '#runtime/hall/content.ts';
-import type { PersistOutcome } from '#runtime/host/storage.ts';
+import type { PersistOutcome } from '#runtime/host/storage/storage.ts';
 import type { Moderation, ModerationRules } from '#runtime/room/moderation/moderation.ts';
 import { pollsOf } from '#features/workshop/lessons/lesson-run.ts';
 import { replacementNameOf } from '#runtime/room/moderation/kept-names.ts';

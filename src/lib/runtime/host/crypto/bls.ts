@@ -15,7 +15,7 @@ import { shareText, type SigningDomain } from '#protocols/shared/kit/signatures/
 import { aggregateShares, type AggregateScheme } from './aggregation.ts';
 import { SignatureCache } from './signature-cache.ts';
 import type { AggregateVerifier } from './signer.ts';
-import type { RunInTimeSlice } from '../time-slices.ts';
+import type { RunInTimeSlice } from '../time/time-slices.ts';
 
 const { shortSignatures: bls, G1, G2 } = bls12_381;
 const KeyPoint = G2.Point;

@@ -1,5 +1,5 @@
 /** The asynchronous cryptographic operations: they run in WebCrypto, or wait for a time slice. */
-import { runInTimeSlice, type RunInTimeSlice } from '../time-slices.ts';
+import { runInTimeSlice, type RunInTimeSlice } from '../time/time-slices.ts';
 import {
   createEd25519Sign,
   createEd25519Verify,

@@ -7,7 +7,7 @@
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { runInTimeSlice } from '../time-slices.ts';
+import { runInTimeSlice } from '../time/time-slices.ts';
 import { importSecretKey } from './import-secret.ts';
 import type { Sodium, SodiumSource } from './sodium.ts';
 

@@ -1,6 +1,6 @@
 /** The secret that two Ed25519 identities share, by X25519. Only they can compute it. */
 import { ed25519, x25519 } from '@noble/curves/ed25519.js';
-import { runInTimeSlice } from '../time-slices.ts';
+import { runInTimeSlice } from '../time/time-slices.ts';
 import { importSecretKey } from './import-secret.ts';
 
 /** Computes the 32-byte shared secret; `null` if `publicKey` is invalid or of small order. Never rejects. */

@@ -3,7 +3,7 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { isAcceptableKey } from '#protocols/shared/contract/keys.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
-import type { RunInTimeSlice } from '../time-slices.ts';
+import type { RunInTimeSlice } from '../time/time-slices.ts';
 
 /** Whether an Ed25519 public key passes {@link isAcceptableKey}. Never rejects. */
 export type KeyCheck = (publicKey: Uint8Array) => Promise<boolean>;

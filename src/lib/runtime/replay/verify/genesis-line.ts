@@ -12,7 +12,7 @@ import {
   namedRosterOf,
   publicKeySchema,
   seatNamesSchema,
-} from '#runtime/room/epoch/genesis.ts';
+} from '#runtime/membership/genesis.ts';
 import { isValidEd25519Signature } from '#runtime/room/accountability/verification-context.ts';
 import { shareKeyProblemSync } from '#runtime/room/accountability/bls-share-keys.ts';
 import { storedFormats } from '#runtime/version/formats.ts';

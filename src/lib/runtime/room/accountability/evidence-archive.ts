@@ -18,7 +18,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import type { WitnessedStatements } from '#runtime/tab/worker-messages.ts';
-import type { Genesis } from '../epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import type { GossipItem } from '../gossip/gossip.ts';
 import { gossipDigestOf, type GossipSummaryOf } from '../gossip/messages.ts';
 import { verificationContextOf } from './verification-context.ts';

@@ -11,7 +11,7 @@ import {
 import { falseSharesAmong } from '#runtime/host/crypto/aggregation.ts';
 import { BlsScheme } from '#runtime/host/crypto/bls.ts';
 import { ThresholdBls } from '#runtime/host/crypto/threshold-bls.ts';
-import { genesisDigest, epochSettingOf, type Genesis } from '../epoch/genesis.ts';
+import { genesisDigest, epochSettingOf, type Genesis } from '#runtime/membership/genesis.ts';
 
 /** Whether a signature, in hex digits, is valid for `text` under ZIP215. */
 export type SignatureCheck = (signature: string, text: string, publicKey: Uint8Array) => boolean;

@@ -5,7 +5,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { clusterIdOf, type Genesis } from '../epoch/genesis.ts';
+import { clusterIdOf, type Genesis } from '#runtime/membership/genesis.ts';
 import { gossipDigestOf } from '../gossip/messages.ts';
 import type { ConfigSummary } from './config-summary.ts';
 import type { RoomConfigStore } from './config-store.ts';

@@ -15,7 +15,7 @@ import {
 import type { RoomPace } from '#protocols/shared/contract/timing.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import { isEpochUnsafe } from '../accountability/tolerance.ts';
+import { isEpochUnsafe } from '#runtime/membership/tolerance.ts';
 import { firstFacilitatorOf } from '../entry/hall-hosting.ts';
 import { measurePace } from '../epoch/automatic-pace.ts';
 import { agreedEpochEndOf, hasNoCommonEndState, type EpochEndReport } from '../epoch/base-state.ts';
@@ -28,7 +28,7 @@ import {
   rosterProblem,
   type RosterSeat,
   type SeatNames,
-} from '../epoch/genesis.ts';
+} from '#runtime/membership/genesis.ts';
 import { membersToGrant } from '../epoch/order-sender.ts';
 import type { RoomSession } from '../session.ts';
 import type { RoomConfigUpdate } from './config-store.ts';

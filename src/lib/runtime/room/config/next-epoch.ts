@@ -10,7 +10,7 @@ import {
   isSameEpochPlan,
   rosterProblem,
   type RosterSeat,
-} from '../epoch/genesis.ts';
+} from '#runtime/membership/genesis.ts';
 import {
   earlierClustersMax,
   type RoomConfig,

@@ -40,7 +40,7 @@ import {
   type RosterSeat,
   seatNamesSchema,
   switchNamesSchema,
-} from '../epoch/genesis.ts';
+} from '#runtime/membership/genesis.ts';
 import { activityConfigsSchemaOf, type Activity } from '../activity.ts';
 import { shareKeyProblem } from '../accountability/bls-share-keys.ts';
 import { moderationConfigSchema, noModeration } from '../moderation/moderation-config.ts';

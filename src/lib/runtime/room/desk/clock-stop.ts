@@ -7,7 +7,7 @@ import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { ClockHolds } from '#runtime/desk/clock-holds.ts';
 import type { RoomSession } from '../session.ts';
 import { reportIntervalMs } from '../status-reports.ts';
-import type { DeskMessageOf } from './messages.ts';
+import type { DeskMessageOf } from '#runtime/reports/desk-deeds.ts';
 import { throttled } from './throttle.ts';
 
 /** A claim ends if its holder has not repeated it for this long, in ms. A tab that dies says no goodbye. */

@@ -7,13 +7,13 @@ import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { RoomDeskCommand } from '#runtime/controls/actions.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
 import type { DeskDeed } from '#runtime/desk/desk.ts';
-import type { MessageReceipt } from '#runtime/host/receipts.ts';
+import type { MessageReceipt } from '#runtime/host/trace/receipts.ts';
 import { actsInPlainFreeze, type DeskView, type DeskWatch } from '#runtime/tab/desk-view.ts';
 import type { EpochEvent } from '../epoch/epoch-run.ts';
 import { roomMessageRules } from '../guard/message-table.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionEvent } from '../session-events.ts';
-import { deedsMax, type CountedDeed, type DeskMessageOf } from './messages.ts';
+import { deedsMax, type CountedDeed, type DeskMessageOf } from '#runtime/reports/desk-deeds.ts';
 import { throttled } from './throttle.ts';
 
 /** The shortest time between two messages of each kind, in ms, however fast a person presses. */

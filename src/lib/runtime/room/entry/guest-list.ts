@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { policyLimits } from '#signaling/rules/signed-policy.ts';
-import { namedRosterOf } from '../epoch/genesis.ts';
+import { namedRosterOf } from '#runtime/membership/genesis.ts';
 import type { RoomSession } from '../session.ts';
 
 const recordKey = (code: string): string => `guests/${code}`;

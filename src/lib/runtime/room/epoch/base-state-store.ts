@@ -12,7 +12,7 @@ import {
 import type { ChunkedState } from '#protocols/shared/kit/certified-state.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { parseSlices } from '#protocols/shared/kit/encoding/slices.ts';
-import { storePiecesOf } from '#runtime/host/store-pieces.ts';
+import { storePiecesOf } from '#runtime/host/storage/store-pieces.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import type { Clock } from '#runtime/platform/clock.ts';
 import { PeerRequests, type PeerRequest } from '../peer-requests.ts';

@@ -1,6 +1,6 @@
 /** Determines an epoch's final state from the reports of its seats. The next epoch starts from that state. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { isCorroborated, confirmationsNeededAmong } from '../corroboration.ts';
+import { isCorroborated, confirmationsNeededAmong } from '#runtime/membership/corroboration.ts';
 import type { EpochRun } from './epoch-run.ts';
 
 /** A member's report that it has executed the `stop` of an epoch. */

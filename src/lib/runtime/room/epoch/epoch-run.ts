@@ -30,11 +30,15 @@ import type {
 import { runWork, type WorkDescription } from '#runtime/platform/unsaved-work.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { refetchCode } from '#runtime/platform/code-schedule.ts';
-import { epochSettingOf, protocolVersionProblem, type Genesis } from './genesis.ts';
+import {
+  epochSettingOf,
+  protocolVersionProblem,
+  type Genesis,
+} from '#runtime/membership/genesis.ts';
 import type { RoomFiles } from '../files/room-files.ts';
 import { LostWriteTracker } from '../seats/lost-writes.ts';
 import type { Seat } from '../seats/seats.ts';
-import { Membership } from '../membership.ts';
+import { Membership } from '#runtime/membership/membership.ts';
 import { codeVersion } from '../recording/saved-run-format.ts';
 import type { RecordingStore } from '../recording/recording-store.ts';
 import type { PresenceTracker } from '../presence.ts';
@@ -45,7 +49,7 @@ import {
   trustedClaimSource,
   confirmationsNeededAmong,
   type ClaimSource,
-} from '../corroboration.ts';
+} from '#runtime/membership/corroboration.ts';
 
 /** An event from the epoch's workers, or `lostWrites`: the disk has lost writes that it had acknowledged. */
 export type EpochEvent =

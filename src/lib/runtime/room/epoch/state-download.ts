@@ -22,7 +22,7 @@ import {
   type ChunkRequest,
 } from '#protocols/shared/kit/downloads.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
-import { storeDigestOf } from '#runtime/host/store-pieces.ts';
+import { storeDigestOf } from '#runtime/host/storage/store-pieces.ts';
 
 /** The messages of a state download. In each, `state` is the digest of the state that an epoch starts from. */
 export const stateMessageSchemas = [

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { sourceCharactersMax } from '#protocols/shared/contract/sandbox.ts';
-import { clusterIdSchema } from '#runtime/host/wire.ts';
+import { clusterIdSchema } from '#runtime/host/wire/wire.ts';
 
 export const fileSourceSchema = v.pipe(v.string(), v.maxLength(sourceCharactersMax));
 

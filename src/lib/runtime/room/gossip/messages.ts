@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { clusterIdSchema } from '#runtime/host/wire.ts';
+import { clusterIdSchema } from '#runtime/host/wire/wire.ts';
 
 /** 64 bits of a digest. They only tell versions apart: the message itself is verified when it arrives. */
 export const gossipDigestOf = (text: string): string => sha256Hex(text).slice(0, 16);

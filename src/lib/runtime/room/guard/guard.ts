@@ -7,7 +7,7 @@
  * - Its worker has not read the earlier messages (backpressure).
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { unpackedSizeOf } from '#runtime/host/packing.ts';
+import { unpackedSizeOf } from '#runtime/host/wire/packing.ts';
 import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';

@@ -5,7 +5,7 @@
  * not refill them.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import { schemaMismatchError } from '#runtime/host/wire.ts';
+import { schemaMismatchError } from '#runtime/host/wire/wire.ts';
 import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';

@@ -10,9 +10,9 @@ import type * as v from 'valibot';
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { signalingLimits } from '#signaling/rules/messages.ts';
-import { envelopeSchema } from '#runtime/host/envelope-codec.ts';
-import { traceBatchSchema } from '#runtime/host/trace-wire.ts';
-import { replyEnvelopeSchema, requestEnvelopeSchema } from '#runtime/host/wire.ts';
+import { envelopeSchema } from '#runtime/host/wire/envelope-codec.ts';
+import { traceBatchSchema } from '#runtime/host/trace/trace-wire.ts';
+import { replyEnvelopeSchema, requestEnvelopeSchema } from '#runtime/host/wire/wire.ts';
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import { typeTagOf, type Activity, type MessageSchema } from '../activity.ts';
 import {

@@ -8,8 +8,8 @@
  * The kind of any other section is its type.
  */
 import { concatBytes } from '@noble/hashes/utils.js';
-import { isPackedPayload } from '#runtime/host/packing.ts';
-import { encodeJson } from '#runtime/host/wire.ts';
+import { isPackedPayload } from '#runtime/host/wire/packing.ts';
+import { encodeJson } from '#runtime/host/wire/wire.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import type { TaggedMessage } from '../activity.ts';
 import { isRelayAsk } from '../relays/relay-ask.ts';

@@ -4,7 +4,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { isOnDoorList, type Door } from '#signaling/rules/signed-policy.ts';
 import { botNameSchema, type RoomConfig } from '../config/room-config.ts';
-import { namedRosterOf } from '../epoch/genesis.ts';
+import { namedRosterOf } from '#runtime/membership/genesis.ts';
 import type { MemberDirectory } from '../member-directory.ts';
 import { type NameRecord, buildNameTable, unknownName } from './name-table.ts';
 import {

@@ -12,7 +12,11 @@ import { encodeSection } from '../guard/sections.ts';
 import { PeerRequests } from '../peer-requests.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionEvent } from '../session-events.ts';
-import type { ClientReport, OperationsMessage, OperationsWantedMessage } from './messages.ts';
+import type {
+  ClientReport,
+  OperationsMessage,
+  OperationsWantedMessage,
+} from '#runtime/reports/operations.ts';
 import { OwnOperations } from './own-operations.ts';
 
 /**

@@ -13,7 +13,7 @@ import {
   requestAfterSend,
   type OperationsMessage,
   type ReportedOperation,
-} from './messages.ts';
+} from '#runtime/reports/operations.ts';
 
 /** A client keeps so many operations for tabs that have missed them. */
 export const operationsKeptMax = 4_096;

@@ -14,7 +14,7 @@ import { commandOps, fieldsOf } from '#protocols/shared/contract/service/command
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { deskLieId } from '#protocols/shared/checking/desk-act.ts';
-import type { Genesis } from '../epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import type { IncarnationHeader, SavedRunLine } from './saved-run-format.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 

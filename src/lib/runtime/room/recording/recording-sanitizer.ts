@@ -6,7 +6,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { timeBudgetMsFor, createEventLoopYielder, Stopwatch } from '#runtime/budget/time-budget.ts';
-import { genesisDigest, type Genesis } from '../epoch/genesis.ts';
+import { genesisDigest, type Genesis } from '#runtime/membership/genesis.ts';
 import type { Anonymizer } from './anonymizer.ts';
 import {
   parseSavedRunLine,

@@ -13,13 +13,13 @@ import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import { describeSchemaIssue } from '#runtime/budget/schema-issue.ts';
 import { deviceSettingsSchema } from '#runtime/controls/actions.ts';
-import { replicaStepIdSchema } from '#runtime/host/trace-wire.ts';
+import { replicaStepIdSchema } from '#runtime/host/trace/trace-wire.ts';
 import {
   formatVersionProblem,
   storedFormats,
   FormatVersionError,
 } from '#runtime/version/formats.ts';
-import { roomCodeFieldSchema, genesisSchema } from '../epoch/genesis.ts';
+import { roomCodeFieldSchema, genesisSchema } from '#runtime/membership/genesis.ts';
 import { fileSourceSchema } from '../files/messages.ts';
 
 /** Set by the build (`vite.config.ts`). */

@@ -1,8 +1,8 @@
 /** What arrives in sections of kind `trace`: steps of replicas, and reports of their pages. */
 import type * as v from 'valibot';
 import { protocolNamed } from '#protocols/registry.ts';
-import type { TraceBatch } from '#runtime/host/trace-wire.ts';
-import { decodeForCluster, type DecodeResult } from '#runtime/host/wire.ts';
+import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
+import { decodeForCluster, type DecodeResult } from '#runtime/host/wire/wire.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { epochMessageSchemasOf, type TraceMessageType } from '../guard/message-table.ts';
 import type { MachineReport, StoreReport } from '../messages.ts';

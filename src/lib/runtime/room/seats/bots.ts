@@ -11,7 +11,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { periodicCheckSlackMs, type Clock } from '#runtime/platform/clock.ts';
 import type { ChannelSource } from '#runtime/mesh/channel.ts';
 import { MemberMultiplexer } from '#runtime/mesh/member-multiplexer.ts';
-import { namedRosterOf } from '../epoch/genesis.ts';
+import { namedRosterOf } from '#runtime/membership/genesis.ts';
 import { botsMax, type RoomConfig } from '../config/room-config.ts';
 import type { RoomConfigUpdate } from '../config/config-store.ts';
 import { isSeatHeld } from '../entry/seat-claim.ts';

@@ -8,9 +8,9 @@ import * as v from 'valibot';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { memberIdOf } from '#protocols/shared/contract/keys.ts';
 import { signatureSchema } from '#protocols/shared/kit/signatures/signed.ts';
-import { clusterIdSchema } from '#runtime/host/wire.ts';
+import { clusterIdSchema } from '#runtime/host/wire/wire.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
-import { publicKeySchema } from '../epoch/genesis.ts';
+import { publicKeySchema } from '#runtime/membership/genesis.ts';
 import type { Ed25519Verify } from '#runtime/host/crypto/ed25519.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 

@@ -2,7 +2,7 @@
  * Follows the writes that a lying disk keeps in the memory of a replica's worker, in one epoch. A reload or a closed
  * tab loses them as a crash does, and the next page must know that. So the seat stores a mark while there are any.
  */
-import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
+import type { UnstoredWrites } from '#runtime/host/storage/disk-cache.ts';
 import type { Seat } from './seats.ts';
 
 /** The key of the record that marks unflushed writes. Its value is the cluster id of the epoch. */

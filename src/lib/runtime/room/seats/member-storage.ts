@@ -1,7 +1,7 @@
 /** Typed values that one member keeps about one room. A stored value that does not fit its schema counts as absent. */
 import * as v from 'valibot';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import type { PersistOutcome } from '#runtime/host/storage.ts';
+import type { PersistOutcome } from '#runtime/host/storage/storage.ts';
 import type { WorkDescription } from '#runtime/platform/unsaved-work.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import type { Seat } from './seat.ts';

@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import type { PersistOutcome } from '#runtime/host/storage.ts';
+import type { PersistOutcome } from '#runtime/host/storage/storage.ts';
 import type { UnsavedWork, WorkDescription } from '#runtime/platform/unsaved-work.ts';
 import type { Seat } from './seat.ts';
 

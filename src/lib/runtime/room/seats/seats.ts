@@ -4,7 +4,7 @@
  */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { PersistOutcome } from '#runtime/host/storage.ts';
+import type { PersistOutcome } from '#runtime/host/storage/storage.ts';
 import { deleteAllRecordings, deleteRecordings } from '#runtime/tab/storage/recording-db.ts';
 import { deleteSeatDb, type OpenDbFailure } from '#runtime/tab/storage/seat-db.ts';
 import {

@@ -13,7 +13,7 @@ import {
 } from '#runtime/hall/experiment-messages.ts';
 import { groupLimits, groupNumberSchema } from '#runtime/hall/group-limits.ts';
 import { formerMembersSchema, groupHarmSchema } from '#runtime/hall/group-messages.ts';
-import { protocolNameSchema } from '../epoch/genesis.ts';
+import { protocolNameSchema } from '#runtime/membership/genesis.ts';
 
 const { groupsMax, seatsMax } = groupLimits;
 

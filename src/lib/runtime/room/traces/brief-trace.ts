@@ -3,7 +3,11 @@
  * ones. Only the inspector shows the others.
  */
 import type { ProtocolOutline } from '#protocols/shared/contract/protocol.ts';
-import type { TraceBatch, WireTraceEffect, WireTraceEvent } from '#runtime/host/trace-wire.ts';
+import type {
+  TraceBatch,
+  WireTraceEffect,
+  WireTraceEvent,
+} from '#runtime/host/trace/trace-wire.ts';
 
 type Outline = Pick<ProtocolOutline<unknown, unknown, unknown>, 'events' | 'terms'>;
 type Step = WireTraceEvent<unknown>;

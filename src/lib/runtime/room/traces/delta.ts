@@ -3,7 +3,7 @@
  * (host/packing.ts), followed by the CRC-32 of its base in four bytes, little-endian. A *keyframe* has no base, and 0 there.
  */
 import { concatBytes } from '@noble/hashes/utils.js';
-import { isPackedPayload, packWithDictionary, unpackMessages } from '#runtime/host/packing.ts';
+import { isPackedPayload, packWithDictionary, unpackMessages } from '#runtime/host/wire/packing.ts';
 import { crc32 } from '#runtime/tab/storage/checksum.ts';
 
 const checksumBytes = 4;

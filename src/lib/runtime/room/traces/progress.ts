@@ -5,8 +5,8 @@
 import * as v from 'valibot';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
-import type { TraceBatch } from '#runtime/host/trace-wire.ts';
-import { clusterIdSchema } from '#runtime/host/wire.ts';
+import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
+import { clusterIdSchema } from '#runtime/host/wire/wire.ts';
 
 export const progressReportSchema = v.strictObject({
   type: v.literal('progress'),

@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import type { TraceDetail } from '#runtime/host/trace-wire.ts';
+import type { TraceDetail } from '#runtime/host/trace/trace-wire.ts';
 import { classifySection, type ClassifiedSection } from '../guard/sections.ts';
 import type { RoomMessage } from '../messages.ts';
 import type { RoomSession } from '../session.ts';

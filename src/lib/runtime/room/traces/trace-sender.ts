@@ -8,7 +8,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import type { TraceBatch, TraceDetail } from '#runtime/host/trace-wire.ts';
+import type { TraceBatch, TraceDetail } from '#runtime/host/trace/trace-wire.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
 import { encodeSection, sectionOfBody } from '../guard/sections.ts';

@@ -2,9 +2,9 @@
 import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
+import { EnvelopeCodec } from '#runtime/host/wire/envelope-codec.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
-import type { DecodeResult } from '#runtime/host/wire.ts';
+import type { DecodeResult } from '#runtime/host/wire/wire.ts';
 
 /** One envelope in this many is encoded as bytes. Passing objects is a hundred times faster. */
 const asBytesEvery = 256;

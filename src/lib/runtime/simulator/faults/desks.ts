@@ -6,7 +6,7 @@ import { clocksStoppedMsMax } from '#runtime/controls/actions.ts';
 import { ClockHolds } from '#runtime/desk/clock-holds.ts';
 import { Desk } from '#runtime/desk/desk.ts';
 import type { Envelope } from '#runtime/host/environment.ts';
-import type { MessageReceipt } from '#runtime/host/receipts.ts';
+import type { MessageReceipt } from '#runtime/host/trace/receipts.ts';
 import type { DeskPorts } from '../machine.ts';
 import type { Simulation } from '../simulation.ts';
 

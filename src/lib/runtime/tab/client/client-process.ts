@@ -12,7 +12,7 @@ import { commandBytesOf } from '#protocols/shared/contract/service/command-size.
 import { RequestSigner } from '#runtime/host/crypto/request-signer.ts';
 import { createEpochSigner } from '#runtime/host/crypto/signatures.ts';
 import type { AddressedReply } from '#runtime/host/environment.ts';
-import { decodeReplies, encodeJson, isHostileDecodeError } from '#runtime/host/wire.ts';
+import { decodeReplies, encodeJson, isHostileDecodeError } from '#runtime/host/wire/wire.ts';
 import { ReadReceipts } from '../flow-control.ts';
 import { ClientLoad } from './load.ts';
 import type {

@@ -13,7 +13,7 @@ import { notYetSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 import type { LieObserver } from '#runtime/lie/own-lie.ts';
-import { safeMessageSummary } from '#runtime/host/message-summary.ts';
+import { safeMessageSummary } from '#runtime/host/trace/message-summary.ts';
 import type { AnyReplica } from './switchable-replica.ts';
 import {
   payloadSummaryOf,

@@ -16,7 +16,7 @@ import type {
 } from '#protocols/shared/contract/replica.ts';
 import { isSame, isSameJson } from '#protocols/shared/kit/same.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
-import type { ReplicaStepId, TraceEvent } from '#runtime/host/trace.ts';
+import type { ReplicaStepId, TraceEvent } from '#runtime/host/trace/trace.ts';
 import { checksumOfValue } from '../storage/checksum.ts';
 import type { AnyReplica } from './switchable-replica.ts';
 import type { Clock } from '#runtime/platform/clock.ts';

@@ -6,12 +6,12 @@ import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { workerSilenceMsMax, hungWorkerFailure } from '#protocols/shared/contract/sandbox.ts';
 import type { TimeoutStretch } from '#protocols/shared/contract/timing.ts';
 import type { StoreSnapshot } from '#protocols/shared/contract/service/state-machine.ts';
-import type { TraceDetail } from '#runtime/host/trace-wire.ts';
+import type { TraceDetail } from '#runtime/host/trace/trace-wire.ts';
 import { Watchdog } from '#runtime/budget/watchdog.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import { reportMissingChunk } from '#runtime/version/missing-chunks.ts';
-import type { MessageReceipt } from '#runtime/host/receipts.ts';
+import type { MessageReceipt } from '#runtime/host/trace/receipts.ts';
 import type { DeskWatch } from '../desk-view.ts';
 import { FlowWindows } from '../flow-control.ts';
 import type {

@@ -8,28 +8,28 @@ import {
   type Sandbox,
 } from '#protocols/shared/contract/sandbox.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
-import { storeDigestOf, storePiecesOf } from '#runtime/host/store-pieces.ts';
+import { storeDigestOf, storePiecesOf } from '#runtime/host/storage/store-pieces.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { GenericSchema } from 'valibot';
 import { hasLongCommand } from '#runtime/budget/command-limit.ts';
-import { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
+import { EnvelopeCodec } from '#runtime/host/wire/envelope-codec.ts';
 import type { ReplicaInput } from '#runtime/host/environment.ts';
-import { FaultyStorage, type FaultyStorageOptions } from '#runtime/host/faulty-storage.ts';
-import { FreezeInputGate } from '#runtime/host/freeze-input-gate.ts';
+import { FaultyStorage, type FaultyStorageOptions } from '#runtime/host/storage/faulty-storage.ts';
+import { FreezeInputGate } from '#runtime/host/time/freeze-input-gate.ts';
 import { ReplicaHost } from '#runtime/host/host.ts';
 import { InboundVerifier } from '#runtime/host/inbound-verifier.ts';
-import { ReceiptWriter, type InputRefusal } from '#runtime/host/receipts.ts';
+import { ReceiptWriter, type InputRefusal } from '#runtime/host/trace/receipts.ts';
 import type { Signer } from '#runtime/host/crypto/signer.ts';
-import type { Storage } from '#runtime/host/storage.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { Storage } from '#runtime/host/storage/storage.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import {
   decodeRequests,
   isHostileDecodeError,
   requestEnvelopeSchema,
   type RequestEnvelope,
-} from '#runtime/host/wire.ts';
-import { summarizeReplica } from '#runtime/host/replica-summary.ts';
+} from '#runtime/host/wire/wire.ts';
+import { summarizeReplica } from '#runtime/host/trace/replica-summary.ts';
 import type { LieObserver } from '#runtime/lie/own-lie.ts';
 import { ReadReceipts } from '../flow-control.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';

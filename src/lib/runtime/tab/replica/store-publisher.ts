@@ -4,7 +4,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isAdminCommand, type StoreCommand } from '#protocols/shared/contract/service/commands.ts';
 import type { Service } from '#protocols/shared/contract/service/service.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import type { EntryWriters, FromReplicaWorker } from '../worker-messages.ts';
 
 /** The maximum number of store entries in one report to a screen. */

@@ -1,7 +1,7 @@
 /** Reports changes of watched keys in the replica's store to the page. The watch code is loaded on first use. */
 import type { Service } from '#protocols/shared/contract/service/service.ts';
 import type { ChangeFeed, WatchUpdate } from '#protocols/shared/programs/watch.ts';
-import type { TracedEffect } from '#runtime/host/trace.ts';
+import type { TracedEffect } from '#runtime/host/trace/trace.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 export class StoreWatcher {

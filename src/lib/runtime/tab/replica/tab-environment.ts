@@ -11,11 +11,11 @@ import type {
   OutgoingMessages,
 } from '#runtime/host/environment.ts';
 import type { Desk } from '#runtime/desk/desk.ts';
-import type { EnvelopeCodec } from '#runtime/host/envelope-codec.ts';
-import type { LoadedStorage } from '#runtime/host/faulty-storage.ts';
-import type { PersistOutcome } from '#runtime/host/storage.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
-import { encodeJson } from '#runtime/host/wire.ts';
+import type { EnvelopeCodec } from '#runtime/host/wire/envelope-codec.ts';
+import type { LoadedStorage } from '#runtime/host/storage/faulty-storage.ts';
+import type { PersistOutcome } from '#runtime/host/storage/storage.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
+import { encodeJson } from '#runtime/host/wire/wire.ts';
 import type { FrameSection } from '#runtime/mesh/transport.ts';
 import type { OutgoingSections, ReplicaToClientMessage } from '../worker-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';

@@ -16,12 +16,12 @@ import {
   type TimeoutStretch,
   type Timing,
 } from '#protocols/shared/contract/timing.ts';
-import type { ExecutedDigest } from '#runtime/host/executed-digests.ts';
-import type { LogicalClock } from '#runtime/host/logical-clock.ts';
-import { MessageTally } from '#runtime/host/message-tally.ts';
-import { toWireTraceEvent } from '#runtime/host/trace-wire.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
-import { packText } from '#runtime/host/packing.ts';
+import type { ExecutedDigest } from '#runtime/host/trace/executed-digests.ts';
+import type { LogicalClock } from '#runtime/host/trace/logical-clock.ts';
+import { MessageTally } from '#runtime/host/trace/message-tally.ts';
+import { toWireTraceEvent } from '#runtime/host/trace/trace-wire.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
+import { packText } from '#runtime/host/wire/packing.ts';
 import type { EpochConfig } from '../worker-messages.ts';
 
 /** The size limit of a batch. It fits the payload of one data-channel frame even if compression saves nothing. */

@@ -12,7 +12,7 @@ import {
   type LoadOutcome,
   type PersistOutcome,
   type Storage,
-} from '#runtime/host/storage.ts';
+} from '#runtime/host/storage/storage.ts';
 import { compactJournalIfLong, readJournal, writeJournal } from './journal-store.ts';
 import { journalBodiesOf, createJournalRecord } from './journal.ts';
 import { describeStorageError, errorNameOf } from './seat-db.ts';

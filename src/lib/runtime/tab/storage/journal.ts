@@ -13,7 +13,7 @@
  * a write that never happened; there, we rely on the database's own transactions.
  */
 import type { DurableState, Json, Write } from '#protocols/shared/contract/replica.ts';
-import { applyWrites, recordsInKeyOrder } from '#runtime/host/storage.ts';
+import { applyWrites, recordsInKeyOrder } from '#runtime/host/storage/storage.ts';
 import { crc32OfText } from './checksum.ts';
 
 export interface JournalRecord {

@@ -7,7 +7,7 @@
 import { wrap, type DBSchema, type IDBPDatabase, type StoreNames } from 'idb';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import type { PersistOutcome } from '#runtime/host/storage.ts';
+import type { PersistOutcome } from '#runtime/host/storage/storage.ts';
 import type { JournalRecord } from './journal.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import { formatVersionProblem, storedFormats } from '#runtime/version/formats.ts';

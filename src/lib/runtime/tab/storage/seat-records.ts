@@ -7,7 +7,7 @@
 import * as v from 'valibot';
 import { isMemberId, type MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Json } from '#protocols/shared/contract/replica.ts';
-import type { PersistOutcome } from '#runtime/host/storage.ts';
+import type { PersistOutcome } from '#runtime/host/storage/storage.ts';
 import { describeStorageError, type OpenDbFailure, type SeatDb } from './seat-db.ts';
 import { delay } from '#runtime/platform/clock.ts';
 import type { PagePlatform } from '#runtime/platform/platform.ts';

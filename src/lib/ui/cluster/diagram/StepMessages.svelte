@@ -4,7 +4,7 @@
   import { messageSummarySchema } from '#protocols/shared/contract/display/summary.ts';
   import { ownerOf, type ReplicaId } from '#protocols/shared/contract/ids.ts';
   import { digestedContentOf } from '#runtime/desk/edit.ts';
-  import { safeMessageSummary } from '#runtime/host/message-summary.ts';
+  import { safeMessageSummary } from '#runtime/host/trace/message-summary.ts';
   import Disclosure from '#ui/base/kit/layout/Disclosure.svelte';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import FieldRows from '#ui/cluster/message/FieldRows.svelte';

@@ -6,7 +6,7 @@
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { LiarView } from '#ui/cluster/lies/forensics.ts';
+  import type { LiarView } from '#ui/cluster/lies/evidence/forensics.ts';
   import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
   import { getTimeTravel } from '#ui/cluster/time/time-travel-context.ts';
   import { headlineOf } from './headline.ts';

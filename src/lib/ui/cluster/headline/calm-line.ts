@@ -2,7 +2,7 @@
 import { botsOnlyInputHint } from '#ui/cluster/model/consensus-instances.ts';
 import { followersOf, leadershipOf } from './claims.ts';
 import { quorumWhy } from './fault-lines.ts';
-import { disagreementsIn } from '#runtime/room/accountability/harm.ts';
+import { disagreementsIn } from '#runtime/forks/harm.ts';
 import type { HeadlineLine } from './line.ts';
 import {
   clause,

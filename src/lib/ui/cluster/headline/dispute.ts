@@ -3,10 +3,10 @@ import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import { capitalized, formatShortList } from '#ui/base/kit/text/names.ts';
-import { briefTextOf, wordsForBatch } from '#ui/cluster/lies/lie-versions.ts';
+import { briefTextOf, wordsForBatch } from '#ui/cluster/lies/told/lie-versions.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { type LogRow, logRowAt } from '#ui/cluster/stage/log/log-rows.ts';
-import { disagreementsIn } from '#runtime/room/accountability/harm.ts';
+import { disagreementsIn } from '#runtime/forks/harm.ts';
 import { type HeadlinePicture, lastingHarmOf, type Past } from './situation.ts';
 
 export interface DisputedEntry {

@@ -3,7 +3,7 @@
  * finds the active replicas, claims.ts derives who can commit, and the files `*-lines.ts` word each situation. This
  * file picks the most important one, and reading-time.ts shows it long enough to be read.
  */
-import { isCorroborated } from '#runtime/room/corroboration.ts';
+import { isCorroborated } from '#runtime/membership/corroboration.ts';
 import {
   clockStopEndText,
   describeClusterChange,

@@ -1,8 +1,8 @@
 /** The input of a headline: one picture, its claims, and the changes since earlier pictures. */
 import { type AnyOutline, isBuiltIn, protocolNamed } from '#protocols/registry.ts';
-import type { Harm } from '#runtime/room/accountability/harm.ts';
-import { isCorroborated } from '#runtime/room/corroboration.ts';
-import type { LiarView } from '#ui/cluster/lies/forensics.ts';
+import type { Harm } from '#runtime/forks/harm.ts';
+import { isCorroborated } from '#runtime/membership/corroboration.ts';
+import type { LiarView } from '#ui/cluster/lies/evidence/forensics.ts';
 import { clusterCommitIndex, isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';

@@ -6,12 +6,12 @@
   import FaultBudget from '#ui/cluster/stage/FaultBudget.svelte';
   import ForkNote from '#ui/cluster/stage/ForkNote.svelte';
   import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
-  import ConvictionList from './ConvictionList.svelte';
-  import { laterCommitSentence } from './disputed-slot.ts';
-  import type { DockedLies } from './forensics.ts';
-  import ForkEvidence from './ForkEvidence.svelte';
-  import MyLies from './MyLies.svelte';
-  import WaitingSlot from './WaitingSlot.svelte';
+  import ConvictionList from './evidence/ConvictionList.svelte';
+  import { laterCommitSentence } from './evidence/disputed-slot.ts';
+  import type { DockedLies } from './evidence/forensics.ts';
+  import ForkEvidence from './evidence/ForkEvidence.svelte';
+  import MyLies from './told/MyLies.svelte';
+  import WaitingSlot from './evidence/WaitingSlot.svelte';
 
   /** The inspector's tab *Lies*: the proofs, a fork, the fault budget, and the lies of this tab's replica. */
   interface Props {

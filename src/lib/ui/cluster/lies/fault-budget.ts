@@ -1,6 +1,6 @@
 /** How many tolerated faults are left, given the declared faults and the replicas that are not reachable. */
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
-import type { FaultBudgetView } from './forensics.ts';
+import type { FaultBudgetView } from './evidence/forensics.ts';
 import { type SeatView, isVotingNow, isAwaitingFirstReport } from '#runtime/cluster/seat-view.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 

@@ -5,7 +5,7 @@ import { partitionSideWith } from '#ui/cluster/model/partition.ts';
 import { isLeading, isVotingNow, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import type { NumberedLie } from '#runtime/tab/worker-messages.ts';
-import { unreachedFrom } from './told-lies.ts';
+import { unreachedFrom } from './told/told-lies.ts';
 
 /** What screens need to know of a lie on a protocol's menu. */
 export type LieDescription = Pick<

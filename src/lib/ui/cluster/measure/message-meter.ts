@@ -5,7 +5,7 @@
  */
 import type { MessageCountSpec } from '#protocols/shared/contract/display/counts.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
-import type { MessageTotals } from '#runtime/host/message-tally.ts';
+import type { MessageTotals } from '#runtime/host/trace/message-tally.ts';
 
 /** Messages of one kind between replicas. */
 export interface MessageKindCount {

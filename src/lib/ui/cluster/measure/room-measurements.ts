@@ -11,7 +11,7 @@ import {
   protocolNames,
   type RoomProtocolName,
 } from '#protocols/registry.ts';
-import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
+import { highestCorroboratedNumber } from '#runtime/membership/corroboration.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { MessageMeter, type LeaderChangeCost, type MessageCountsView } from './message-meter.ts';
 import {
@@ -22,7 +22,7 @@ import {
 } from '#runtime/cluster/cluster-model.ts';
 import { lastLeaderChange, type LeaderChangeReport } from '#runtime/cluster/leader-changes.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
-import type { MessageTotals } from '#runtime/host/message-tally.ts';
+import type { MessageTotals } from '#runtime/host/trace/message-tally.ts';
 
 /** How many earlier epochs the picture of leader's changes shows. */
 const earlierEpochsMax = 3;

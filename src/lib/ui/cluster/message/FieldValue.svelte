@@ -3,7 +3,7 @@
   import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
   import { pluralize } from '#ui/base/kit/text/amounts.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import LieValue from '#ui/cluster/lies/LieValue.svelte';
+  import LieValue from '#ui/cluster/lies/told/LieValue.svelte';
   import { batchText } from '#ui/cluster/model/batch-text.ts';
   import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
   import type { FieldContent, FieldGroup } from './fields.ts';

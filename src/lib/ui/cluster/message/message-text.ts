@@ -8,7 +8,7 @@ import { commandSchema, writerSchema } from '#protocols/shared/contract/service/
 import { shortenCommand } from '#protocols/shared/contract/service/command-text.ts';
 import { type Command, mapCommandTexts } from '#protocols/shared/contract/service/commands.ts';
 import { capitalized } from '#ui/base/kit/text/names.ts';
-import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
+import type { LieVersion } from '#ui/cluster/lies/told/lie-versions.ts';
 import { batchText, noCommandLabel, putValueOf } from '#ui/cluster/model/batch-text.ts';
 import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';
 

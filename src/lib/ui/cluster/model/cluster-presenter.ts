@@ -31,16 +31,16 @@ import { seatStaleMs } from '#runtime/cluster/seat-tracker.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { replicaSettingsOf } from '#runtime/controls/actions.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
-import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
-import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';
+import type { WireTraceEvent } from '#runtime/host/trace/trace-wire.ts';
+import { isCorroborated, type ClaimSource } from '#runtime/membership/corroboration.ts';
 import {
   convictedLie,
   drawnLieOf,
   emptyLieSchedule,
   nextLieSchedule,
   type KnownLie,
-} from '#ui/cluster/lies/drawn-lie.ts';
-import { withoutAbsentReceivers } from '#ui/cluster/lies/told-lies.ts';
+} from '#ui/cluster/lies/told/drawn-lie.ts';
+import { withoutAbsentReceivers } from '#ui/cluster/lies/told/told-lies.ts';
 import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
 import type { ObservedEpoch, TimelineRecorder } from '#ui/cluster/timeline/timeline-recorder.ts';
 import type { CommandHistory } from './events/command-history.ts';

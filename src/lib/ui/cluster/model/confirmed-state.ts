@@ -1,5 +1,5 @@
 /** Facts about the cluster that enough seats confirm. `room/corroboration.ts` defines how many are enough. */
-import { isCorroborated, highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
+import { isCorroborated, highestCorroboratedNumber } from '#runtime/membership/corroboration.ts';
 import { isSeatAlive, type SeatView } from '#runtime/cluster/seat-view.ts';
 
 type Seat = Pick<SeatView, 'id' | 'summary' | 'confirmationsNeeded'>;

@@ -5,7 +5,7 @@ import type {
   ReplicaSummary,
 } from '#protocols/shared/contract/display/summary.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
-import { highestPlausibleNumber } from '#runtime/room/corroboration.ts';
+import { highestPlausibleNumber } from '#runtime/membership/corroboration.ts';
 import type { SeatView, SeatProgress } from '#runtime/cluster/seat-view.ts';
 
 type Seat = Pick<SeatView, 'name' | 'summary' | 'liar' | 'confirmationsNeeded'>;

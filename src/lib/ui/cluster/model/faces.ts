@@ -5,7 +5,7 @@
 import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
-import type { DisputedSlot, SlotOutcome } from '#ui/cluster/lies/disputed-slot.ts';
+import type { DisputedSlot, SlotOutcome } from '#ui/cluster/lies/evidence/disputed-slot.ts';
 import { batchText, noCommandLabel } from './batch-text.ts';
 import { clusterCommitIndex } from './confirmed-state.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';

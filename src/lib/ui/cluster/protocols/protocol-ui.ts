@@ -5,7 +5,7 @@ import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import type { AnyOutline, RoomProtocolName } from '#protocols/registry.ts';
 import type { Component } from 'svelte';
-import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
+import type { LieVersion } from '#ui/cluster/lies/told/lie-versions.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
 import type { StageClock } from '#ui/cluster/time/stage-clock.ts';
 import type { StageHistory } from '#ui/cluster/time/stage-history.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { FaultBudgetView } from '#ui/cluster/lies/forensics.ts';
+  import type { FaultBudgetView } from '#ui/cluster/lies/evidence/forensics.ts';
   import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import { faultBudgetUsageOf } from '#ui/cluster/lies/fault-budget.ts';
   import { explainFaultTolerance } from '#ui/cluster/model/explanations.ts';

@@ -1,10 +1,7 @@
 <script lang="ts">
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import {
-    describeForkPosition,
-    isForkOfLogs,
-  } from '#runtime/room/accountability/fork-detector.ts';
+  import { describeForkPosition, isForkOfLogs } from '#runtime/forks/fork-detector.ts';
   import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
   /** Lists which replicas report which digest for a forked index. Unsigned digests convict nobody (DK5). */

@@ -1,7 +1,7 @@
 <script lang="ts">
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import { captionOf } from '#ui/cluster/headline/headline.ts';
-  import { withoutLiar } from '#ui/cluster/lies/drawn-lie.ts';
+  import { withoutLiar } from '#ui/cluster/lies/told/drawn-lie.ts';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';
   import Ring from './ring/Ring.svelte';
 

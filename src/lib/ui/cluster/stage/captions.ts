@@ -2,7 +2,10 @@
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import type { ProtocolUi } from '#ui/cluster/protocols/protocol-ui.ts';
-import { highestCorroboratedNumber, highestPlausibleNumber } from '#runtime/room/corroboration.ts';
+import {
+  highestCorroboratedNumber,
+  highestPlausibleNumber,
+} from '#runtime/membership/corroboration.ts';
 import { eraOf } from '#ui/cluster/model/consensus-instances.ts';
 import { describeFace, lastWriteOf } from '#ui/cluster/model/faces.ts';
 import {

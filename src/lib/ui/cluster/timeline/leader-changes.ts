@@ -1,7 +1,7 @@
 /** Finds when the leader of an epoch was changed, and what the time before that was spent on. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isAnsweredByLog } from '#runtime/cluster/operation-store.ts';
-import { confirmationsNeededAmong } from '#runtime/room/corroboration.ts';
+import { confirmationsNeededAmong } from '#runtime/membership/corroboration.ts';
 import type { Span } from './spans.ts';
 import type { ChangeMark } from './timeline-recorder.ts';
 import type { TimelineEpoch } from './timeline.ts';

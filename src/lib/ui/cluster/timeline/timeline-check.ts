@@ -9,7 +9,7 @@ import {
   type JudgedOperation,
 } from '#runtime/cluster/judged-history.ts';
 import type { KnownClient } from '#runtime/cluster/operation-store.ts';
-import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';
+import { isCorroborated, type ClaimSource } from '#runtime/membership/corroboration.ts';
 import { indexedTextCharactersMax } from '#runtime/room/moderation/writer-index.ts';
 import { checkHistoryInWorker } from '#runtime/tab/client/history-worker-client.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';

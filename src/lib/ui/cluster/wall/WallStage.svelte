@@ -2,7 +2,7 @@
   import ErrorBoundary from '#ui/base/kit/layout/ErrorBoundary.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { disputedEntryOf } from '#ui/cluster/headline/dispute.ts';
-  import { withoutLiar } from '#ui/cluster/lies/drawn-lie.ts';
+  import { withoutLiar } from '#ui/cluster/lies/told/drawn-lie.ts';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';
   import { getRoomProtocol, setRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
   import type { ProtocolWallModule, WallTable } from '#ui/cluster/protocols/wall-table.ts';

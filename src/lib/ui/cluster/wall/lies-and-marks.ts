@@ -3,7 +3,7 @@ import {
   describeEquivocation,
   groupVersions,
   wordsForBatch,
-} from '#ui/cluster/lies/lie-versions.ts';
+} from '#ui/cluster/lies/told/lie-versions.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import { isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { seatNamesOf } from '#ui/cluster/model/seat-text.ts';

@@ -6,7 +6,7 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { keepsPace } from '#runtime/room/epoch/automatic-pace.ts';
 import type { Bots } from '#runtime/room/seats/bots.ts';
 import { botsMax } from '#runtime/room/config/room-config.ts';
-import type { Membership } from '#runtime/room/membership.ts';
+import type { Membership } from '#runtime/membership/membership.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';

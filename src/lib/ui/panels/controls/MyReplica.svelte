@@ -3,8 +3,8 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import type { PopoverFocus } from '#ui/base/kit/overlays/popover.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import LiePicker from '#ui/cluster/lies/LiePicker.svelte';
-  import { getLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
+  import LiePicker from '#ui/cluster/lies/menu/LiePicker.svelte';
+  import { getLieEditorOpener } from '#ui/cluster/lies/menu/lie-editor-context.ts';
   import { isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
   import type { ControlsView } from './controls-view.ts';
   import DockCard from './DockCard.svelte';

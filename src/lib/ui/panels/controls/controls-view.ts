@@ -4,7 +4,7 @@
  */
 import type { FaultAction } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
-import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
+import type { ForensicsView } from '#ui/cluster/lies/evidence/forensics.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';

@@ -1,6 +1,6 @@
 /** The dock's replica card while it belongs to another replica than the person's own. */
 import type { NumberedLie } from '#runtime/tab/worker-messages.ts';
-import type { ForensicsView } from '#ui/cluster/lies/forensics.ts';
+import type { ForensicsView } from '#ui/cluster/lies/evidence/forensics.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import type { ControlsView } from './controls-view.ts';
 import { refusingPanelView, type ReplicaPanelView } from './replica-buttons.ts';

@@ -5,7 +5,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { clusterTiming } from '#protocols/shared/contract/timing.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import { claimsOf } from '#ui/cluster/headline/claims.ts';
 import { mayVote, reachOf } from '#ui/cluster/headline/reach.ts';
 import { failingFilesOf } from '#ui/cluster/protocols/own/failing-files.ts';

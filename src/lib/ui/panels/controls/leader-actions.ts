@@ -4,7 +4,7 @@ import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { protocolNamed, type AnyOutline } from '#protocols/registry.ts';
 import { seatTransferRequest, botToReplace } from '#ui/panels/bots/bot-seats.ts';
 import { describeBot } from '#ui/cluster/model/members.ts';
-import type { Membership } from '#runtime/room/membership.ts';
+import type { Membership } from '#runtime/membership/membership.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { SeatView, SeatMembership } from '#runtime/cluster/seat-view.ts';
 import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';

@@ -11,7 +11,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import type { ReplicaSettings, FaultAction } from '#runtime/controls/actions.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
-import type { LiarView } from '#ui/cluster/lies/forensics.ts';
+import type { LiarView } from '#ui/cluster/lies/evidence/forensics.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';

@@ -3,7 +3,7 @@
   import type { ProtocolName } from '#protocols/registry.ts';
   import { describeBugEffect } from '#protocols/shared/checking/bug-effect.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { loadBugChoices, type BugChoice } from '#ui/cluster/lies/lie-and-bug-menus.ts';
+  import { loadBugChoices, type BugChoice } from '#ui/cluster/lies/menu/lie-and-bug-menus.ts';
 
   /** Lets the user plant a classic bug in all replicas of an epoch (a *lab*). The list of bugs is loaded on demand. */
   interface Props {

@@ -6,7 +6,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import { media } from '#ui/base/kit/styles/media.ts';
-  import { setConvictions } from '#ui/cluster/lies/convictions-context.ts';
+  import { setConvictions } from '#ui/cluster/lies/evidence/convictions-context.ts';
   import ProtocolScope from '#ui/cluster/protocols/ProtocolScope.svelte';
   import LookBackButton from '#ui/cluster/time/LookBackButton.svelte';
   import type { StagePicture } from '#ui/cluster/time/stage-history.ts';

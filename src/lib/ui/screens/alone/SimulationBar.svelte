@@ -14,7 +14,7 @@
   import ClusterStatus from '#ui/panels/layout/ClusterStatus.svelte';
   import TopBar from '#ui/panels/layout/TopBar.svelte';
   import SavePictureButton from '#ui/panels/picture/SavePictureButton.svelte';
-  import { healAllActions } from './script-actions.ts';
+  import { healAllActions } from './script/script-actions.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
   import type { SimulationSheet } from './SimulationSheets.svelte';
 

@@ -2,10 +2,10 @@
   import Explained from '#ui/base/kit/glossary/Explained.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import Headline from '#ui/cluster/headline/Headline.svelte';
-  import type { LiarView } from '#ui/cluster/lies/forensics.ts';
+  import type { LiarView } from '#ui/cluster/lies/evidence/forensics.ts';
   import { clearAllDesksActions } from './desk/desk-steps.ts';
-  import { sameClusterAnew, sameRunUnderPbft } from './next-cluster.ts';
-  import { scenarioCaptionOf } from './scenario-caption.ts';
+  import { sameClusterAnew, sameRunUnderPbft } from './setups/next-cluster.ts';
+  import { scenarioCaptionOf } from './setups/scenario-caption.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
 
   /** The headline of a simulated cluster. A scenario's caption, if there is one, replaces it. */

@@ -5,11 +5,11 @@
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import { withoutRuleIds } from '#ui/base/kit/text/rule-ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { stopOnStage } from './scenario-caption.ts';
-  import { scenarioTaskAt } from './scenarios.ts';
-  import ScenarioStops from './ScenarioStops.svelte';
+  import { stopOnStage } from './setups/scenario-caption.ts';
+  import { scenarioTaskAt } from './setups/scenarios.ts';
+  import ScenarioStops from './setups/ScenarioStops.svelte';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
-  import { markScenarioSolved } from './solved-scenarios.ts';
+  import { markScenarioSolved } from './setups/solved-scenarios.ts';
 
   /** The notices below a simulated cluster's headline: violations, a hint on what to do next, and a scenario's stops. */
   interface Props {

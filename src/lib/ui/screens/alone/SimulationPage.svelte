@@ -3,10 +3,10 @@
   import { goto } from '$app/navigation';
   import { navigating } from '$app/state';
   import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
-  import { keepRun, keptRunAt, saveScriptFile } from './kept-runs.ts';
-  import { tabOnlyVersion } from './scenarios.ts';
+  import { keepRun, keptRunAt, saveScriptFile } from './script/kept-runs.ts';
+  import { tabOnlyVersion } from './setups/scenarios.ts';
   import { SimulatedCluster, type SimulationSetup } from './simulated-cluster.svelte.ts';
-  import { setLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
+  import { setLieEditorOpener } from '#ui/cluster/lies/menu/lie-editor-context.ts';
   import NoticePage from '#ui/base/site/NoticePage.svelte';
   import DocumentTitle from '#ui/base/site/DocumentTitle.svelte';
   import SimulationProgress from './SimulationProgress.svelte';

@@ -17,11 +17,11 @@
     type InspectorTab,
   } from '#ui/panels/inspector/inspector-state.svelte.ts';
   import RoomLayout from '#ui/panels/layout/RoomLayout.svelte';
-  import { simulatedControlsView } from './controls-view.ts';
+  import { simulatedControlsView } from './views/controls-view.ts';
   import RingAndLogs from './RingAndLogs.svelte';
-  import { autoWriterAction, inputScriptActions } from './script-actions.ts';
+  import { autoWriterAction, inputScriptActions } from './script/script-actions.ts';
   import type { SimulatedCluster } from './simulated-cluster.svelte.ts';
-  import { simulatedMomentOf } from './simulated-moment.ts';
+  import { simulatedMomentOf } from './views/simulated-moment.ts';
   import SimulationBar from './SimulationBar.svelte';
   import SimulationDetails from './SimulationDetails.svelte';
   import SimulationHeadline from './SimulationHeadline.svelte';

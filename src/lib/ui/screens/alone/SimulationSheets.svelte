@@ -11,10 +11,10 @@
   import PictureLoader from '#ui/panels/picture/PictureLoader.svelte';
   import BranchComparison from './branches/BranchComparison.svelte';
   import DecisiveEventSearch from './branches/DecisiveEventSearch.svelte';
-  import NewEpochForm from './NewEpochForm.svelte';
-  import { pictureScenarioOf } from './scenario-caption.ts';
-  import ScenarioStops from './ScenarioStops.svelte';
-  import ShareRun from './ShareRun.svelte';
+  import NewEpochForm from './setups/NewEpochForm.svelte';
+  import { pictureScenarioOf } from './setups/scenario-caption.ts';
+  import ScenarioStops from './setups/ScenarioStops.svelte';
+  import ShareRun from './script/ShareRun.svelte';
 
   /** The sheet that is open over a simulated cluster. */
   interface Props {

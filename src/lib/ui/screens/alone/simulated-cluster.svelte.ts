@@ -20,15 +20,15 @@ import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { otherEndWarning } from '#runtime/simulator/scripts/end-digest.ts';
 import type { ScriptView } from '#runtime/simulator/scripts/script-check.ts';
 import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
-import { type DrawnLie, drawnLieOf } from '#ui/cluster/lies/drawn-lie.ts';
+import { type DrawnLie, drawnLieOf } from '#ui/cluster/lies/told/drawn-lie.ts';
 import { type PlaybackRate, TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import type { Hindsight, PastStagePicture, StagePicture } from '#ui/cluster/time/stage-history.ts';
-import { withoutAbsentReceivers } from '#ui/cluster/lies/told-lies.ts';
-import { partitionActions, scriptActionsOf, type MachineAction } from './script-actions.ts';
+import { withoutAbsentReceivers } from '#ui/cluster/lies/told/told-lies.ts';
+import { partitionActions, scriptActionsOf, type MachineAction } from './script/script-actions.ts';
 import { DeskPlayback } from './desk/desk-playback.svelte.ts';
 import { clearAllDesksActions, waitingRowsAt } from './desk/desk-steps.ts';
 import { divergenceTickOf, type SimulationBranch } from './branches/branch-tree.ts';
-import type { TimelineFrame } from './timeline-frame.ts';
+import type { TimelineFrame } from './frames/timeline-frame.ts';
 import {
   inFlightMessagesAt,
   subjectiveMachineViews,
@@ -36,10 +36,10 @@ import {
   simulatedPartition,
   simulatedPicture,
   type SimulationViewContext,
-} from './simulated-picture.ts';
-import { createSimulatedTimeControl } from './simulated-time.ts';
-import { SimulationTimeline } from './simulation-timeline.ts';
-import { protocolOfScript } from './script-text.ts';
+} from './views/simulated-picture.ts';
+import { createSimulatedTimeControl } from './views/simulated-time.ts';
+import { SimulationTimeline } from './frames/simulation-timeline.ts';
+import { protocolOfScript } from './script/script-text.ts';
 
 /** How a simulated cluster begins. */
 export interface SimulationSetup {

@@ -4,7 +4,7 @@
   import Note from '#ui/base/kit/Note.svelte';
   import { keyAction } from '#ui/base/kit/shortcuts.ts';
   import Headline from '#ui/cluster/headline/Headline.svelte';
-  import { setLieEditorOpener } from '#ui/cluster/lies/lie-editor-context.ts';
+  import { setLieEditorOpener } from '#ui/cluster/lies/menu/lie-editor-context.ts';
   import type { SeatView } from '#runtime/cluster/seat-view.ts';
   import Ring from '#ui/cluster/stage/ring/Ring.svelte';
   import { plainWordingOf } from '#ui/cluster/wall/wall-text.ts';

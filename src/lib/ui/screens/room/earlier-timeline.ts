@@ -1,6 +1,6 @@
 /** Gives a live room's timeline what its record has from before the page was loaded. */
 import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
-import type { ClusterRecord } from '#runtime/cluster/cluster-record.ts';
+import type { ClusterRecord } from '#runtime/chronicle/cluster-record.ts';
 import { ClusterPresenter } from '#ui/cluster/model/cluster-presenter.ts';
 import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';

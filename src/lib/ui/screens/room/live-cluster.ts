@@ -2,13 +2,13 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { TracedStep } from '#runtime/cluster/causal-order.ts';
 import { isSeatUpdate, type ClusterEvent } from '#runtime/cluster/cluster-events.ts';
-import { ClusterFeed } from '#runtime/cluster/cluster-feed.ts';
-import { ClusterRecord } from '#runtime/cluster/cluster-record.ts';
+import { ClusterFeed } from '#runtime/chronicle/cluster-feed.ts';
+import { ClusterRecord } from '#runtime/chronicle/cluster-record.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { seatViewsOf, type Viewer } from '#runtime/cluster/seat-views.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
-import { RoomLies, type DockedLiar } from '#ui/cluster/lies/room-lies.ts';
+import { RoomLies, type DockedLiar } from '#ui/cluster/lies/told/room-lies.ts';
 import { ClusterPresenter, type PresenterOptions } from '#ui/cluster/model/cluster-presenter.ts';
 import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';

@@ -6,7 +6,7 @@ import type { DockedReplica } from '#ui/panels/controls/docked-replica.ts';
 import type { DeskPanelActions, DeskPanelView } from '#ui/panels/desk/desk-panel-view.ts';
 import type { FaultAction, ReplicaControls } from '#runtime/controls/actions.ts';
 import type { SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
-import type { DockedLies } from '#ui/cluster/lies/forensics.ts';
+import type { DockedLies } from '#ui/cluster/lies/evidence/forensics.ts';
 import type { TabHealth } from '#ui/cluster/measure/tab-health.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { RoomMoveActions } from '#ui/cluster/status/facilitation.ts';

@@ -1,5 +1,5 @@
 /** Turns a moment of a saved run into a script, so that a simulated cluster can carry on from there. */
-import { epochSettingOf } from '#runtime/room/epoch/genesis.ts';
+import { epochSettingOf } from '#runtime/membership/genesis.ts';
 import { ownLieId } from '#protocols/shared/checking/behaviour.ts';
 import { deskLie } from '#protocols/shared/checking/desk-act.ts';
 import {
@@ -19,7 +19,7 @@ import { inCausalOrder } from '#runtime/replay/causal-order.ts';
 import type { ReplayedRun } from '#runtime/replay/replay.ts';
 import { seatNamesInRun } from '#runtime/replay/seat-names.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { clusterSetup, scenarioOf } from '#ui/screens/alone/scenarios.ts';
+import { clusterSetup, scenarioOf } from '#ui/screens/alone/setups/scenarios.ts';
 import type { SimulationSetup } from '#ui/screens/alone/simulated-cluster.svelte.ts';
 import { readRecordingLines } from '#runtime/replay/recording-lines.ts';
 

@@ -1,8 +1,8 @@
 /** A record of 0.7.0 has no operations. This makes them from the commands that its observer has sent by hand. */
 import { clientId, type ClientId, type MemberId } from '#protocols/shared/contract/ids.ts';
-import type { RecordedEvent } from '#runtime/cluster/record-format.ts';
+import type { RecordedEvent } from '#runtime/chronicle/record-format.ts';
 import { toLogCommand } from '#runtime/controls/actions.ts';
-import type { ReportedOperation } from '#runtime/room/operations/messages.ts';
+import type { ReportedOperation } from '#runtime/reports/operations.ts';
 import type { OperationsEvent } from '#runtime/room/session-events.ts';
 
 export class OwnCommands {

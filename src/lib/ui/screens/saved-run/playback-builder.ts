@@ -2,14 +2,14 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
 import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
-import type { RecordedEvent } from '#runtime/cluster/record-format.ts';
+import type { RecordedEvent } from '#runtime/chronicle/record-format.ts';
 import { seatViewsOf } from '#runtime/cluster/seat-views.ts';
-import { namedRosterOf } from '#runtime/room/epoch/genesis.ts';
+import { namedRosterOf } from '#runtime/membership/genesis.ts';
 import { unknownName } from '#runtime/room/moderation/name-table.ts';
 import { hasRecord, type SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
-import { watcherForensicsOf } from '#ui/cluster/lies/forensics.ts';
+import { watcherForensicsOf } from '#ui/cluster/lies/evidence/forensics.ts';
 import { RoomMeasurements } from '#ui/cluster/measure/room-measurements.ts';
 import { ClusterPresenter, type PresenterOptions } from '#ui/cluster/model/cluster-presenter.ts';
 import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';

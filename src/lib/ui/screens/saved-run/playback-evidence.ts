@@ -24,10 +24,10 @@ import {
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
-import type { ClaimedEvidence } from '#runtime/cluster/record-format.ts';
+import type { ClaimedEvidence } from '#runtime/chronicle/record-format.ts';
 import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import { listOf } from '#runtime/room/recording/saved-run-format.ts';
 import {
   convictionViewOf,

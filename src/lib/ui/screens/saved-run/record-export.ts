@@ -1,9 +1,9 @@
 /** Turns a screen's record into the record of a file: with text in place of its tags, and without what is hidden. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSeatUpdate, type ClusterEvent } from '#runtime/cluster/cluster-events.ts';
-import type { ClusterRecord } from '#runtime/cluster/cluster-record.ts';
-import { recordLineOf } from '#runtime/cluster/record-format.ts';
-import { namedRosterOf } from '#runtime/room/epoch/genesis.ts';
+import type { ClusterRecord } from '#runtime/chronicle/cluster-record.ts';
+import { recordLineOf } from '#runtime/chronicle/record-format.ts';
+import { namedRosterOf } from '#runtime/membership/genesis.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import type { Anonymizer } from '#runtime/room/recording/anonymizer.ts';
 import type { SavedRunHeader, SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';

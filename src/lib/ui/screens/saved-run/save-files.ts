@@ -6,7 +6,7 @@ import {
 } from '#runtime/room/recording/saved-run.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
-import type { ClusterRecord } from '#runtime/cluster/cluster-record.ts';
+import type { ClusterRecord } from '#runtime/chronicle/cluster-record.ts';
 import { signsHiddenName } from './hidden-texts.ts';
 import { RecordExport } from './record-export.ts';
 

@@ -2,7 +2,7 @@
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
   import SimulationPage from '#ui/screens/alone/SimulationPage.svelte';
-  import { loadScenario, UnknownScenarioError } from '#ui/screens/alone/scenarios.ts';
+  import { loadScenario, UnknownScenarioError } from '#ui/screens/alone/setups/scenarios.ts';
   import LoadErrorPage from '#ui/base/site/LoadErrorPage.svelte';
   import NotFound from '#ui/base/site/NotFound.svelte';
 

@@ -4,8 +4,8 @@ import type { AgendaItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { twoAreLeftLesson } from '#features/workshop/lessons/content/crashes/two-are-left.ts';
 import { Homework } from '#features/workshop/ui/agenda/homework/homework.svelte.ts';
 import { forgetRefusedWork } from '#ui/base/work/stored-work.ts';
-import { loadScenario } from '#ui/screens/alone/scenarios.ts';
-import { markScenarioSolved } from '#ui/screens/alone/solved-scenarios.ts';
+import { loadScenario } from '#ui/screens/alone/setups/scenarios.ts';
+import { markScenarioSolved } from '#ui/screens/alone/setups/solved-scenarios.ts';
 
 const homeworkOf = (item: AgendaItem) => new Homework({ version: 1, title: '', items: [item] });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { protocolNamed, protocolNames } from '#protocols/registry.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
-import { scenarioLinks } from '#ui/screens/alone/scenarios.ts';
+import { scenarioLinks } from '#ui/screens/alone/setups/scenarios.ts';
 import {
   courseParts,
   shortPathEntries,

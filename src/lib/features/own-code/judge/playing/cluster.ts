@@ -11,7 +11,7 @@ import {
 } from '#protocols/shared/contract/sandbox.ts';
 import type { FileStep, OpenFile, RunningFile } from '#protocols/own/calls.ts';
 import type { OwnEntry, OwnMessage } from '#protocols/own/messages.ts';
-import { applyWrites } from '#runtime/host/storage.ts';
+import { applyWrites } from '#runtime/host/storage/storage.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import type { FileCallInput, ReplicaObservation } from '../checks/checked-call.ts';
 import { brokenRuleError, BrokenRuleError, RuleMonitor } from '../checks/rule-monitor.ts';

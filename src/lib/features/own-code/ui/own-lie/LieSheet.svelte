@@ -7,7 +7,7 @@
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Sheet from '#ui/base/kit/overlays/Sheet.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { LiarView } from '#ui/cluster/lies/forensics.ts';
+  import type { LiarView } from '#ui/cluster/lies/evidence/forensics.ts';
   import { lieTrialTicks } from './trial-cluster.ts';
   import { lieDraftName } from './lie-link.ts';
   import LieWorkbench from './LieWorkbench.svelte';

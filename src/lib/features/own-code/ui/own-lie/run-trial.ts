@@ -18,8 +18,8 @@ import {
   inFlightMessagesAt,
   machineViewsOf,
   simulatedPicture,
-} from '#ui/screens/alone/simulated-picture.ts';
-import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
+} from '#ui/screens/alone/views/simulated-picture.ts';
+import { SimulationTimeline } from '#ui/screens/alone/frames/simulation-timeline.ts';
 import type { HistoryMoment, StageHistory } from '#ui/cluster/time/stage-history.ts';
 import { StatementLog } from './statement-log.ts';
 import type {

@@ -10,8 +10,8 @@ import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import type { Accountability, ProposalName } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { ownStatementsIn, signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
-import { commandsIn } from '#runtime/host/message-summary.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import { commandsIn } from '#runtime/host/trace/message-summary.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import type { LieCall } from '#runtime/lie/comparison.ts';
 import type { LieOutcome } from './trial-types.ts';
 

@@ -14,16 +14,20 @@ import {
 import type { Command } from '#protocols/shared/contract/service/commands.ts';
 import { titleWithSwitches } from '#protocols/shared/contract/switches.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
-import type { LeaderChange } from '#runtime/host/leader-change-tally.ts';
-import { MessageTally, sumMessageTotals, type MessageTotals } from '#runtime/host/message-tally.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { LeaderChange } from '#runtime/host/trace/leader-change-tally.ts';
+import {
+  MessageTally,
+  sumMessageTotals,
+  type MessageTotals,
+} from '#runtime/host/trace/message-tally.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import { checkClientAnswers } from '#runtime/simulator/checks/history.ts';
 import { endDigestsAt } from '#runtime/simulator/scripts/end-digest.ts';
 import { playbackOf, type ScriptPlayback } from '#runtime/simulator/scripts/playback.ts';
 import type { ScriptView, StoredScript } from '#runtime/simulator/scripts/script-check.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 import type { ComparisonFault } from './faults.ts';
-import { simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
+import { simulatedMemberNames } from '#ui/screens/alone/setups/scenarios.ts';
 
 /** The delay of every message. During the fault, it is also the interval between the client's writes. */
 export const messageDelayTicks = 100;

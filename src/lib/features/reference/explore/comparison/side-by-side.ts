@@ -19,7 +19,7 @@ import {
   type ProtocolMeasurements,
 } from './measure-protocol.ts';
 import { comparisonFaults, lastCarFault, type ComparisonFault } from './faults.ts';
-import { endpointNameIn } from '#ui/screens/alone/script-text.ts';
+import { endpointNameIn } from '#ui/screens/alone/script/script-text.ts';
 
 /** The protocols that have clients. Only these can run the comparison's script, which writes commands. */
 export const comparableProtocols = protocolNames.filter((name) => !protocolNamed(name).instances);

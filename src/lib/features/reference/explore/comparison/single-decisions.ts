@@ -6,7 +6,7 @@ import { endDigestOf } from '#runtime/simulator/scripts/end-digest.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { messageDelayTicks } from './measure-protocol.ts';
-import { clusterSetup } from '#ui/screens/alone/scenarios.ts';
+import { clusterSetup } from '#ui/screens/alone/setups/scenarios.ts';
 import { medianCellOf, comparisonSeeds, type ComparisonCell } from './side-by-side.ts';
 
 /** A run that has not decided after this long counts as undecided. */

@@ -4,8 +4,8 @@ import type { Result } from '#protocols/shared/contract/service/client.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ReplicaControls, ReplicaSettings } from '#runtime/controls/actions.ts';
 import type { ApplicationClient } from '../applications/applications.ts';
-import type { UnstoredWrites } from '#runtime/host/disk-cache.ts';
-import type { SummarizedStep } from '#runtime/host/trace.ts';
+import type { UnstoredWrites } from '#runtime/host/storage/disk-cache.ts';
+import type { SummarizedStep } from '#runtime/host/trace/trace.ts';
 import type { ReplicaReport } from '../messages.ts';
 
 /** An event of the protocol, with its fields. */

@@ -6,7 +6,7 @@ import { shortCommand } from '#protocols/shared/contract/service/command-text.ts
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import type { SummarizedStep } from '#runtime/host/trace.ts';
+import type { SummarizedStep } from '#runtime/host/trace/trace.ts';
 import type { LessonStringTable } from '../reports/replica-report.ts';
 import { readProtocolMessage, type ReadMessage } from './message-readers.ts';
 import {

@@ -7,7 +7,7 @@ import {
   isCorroborated,
   highestCorroboratedNumber,
   type ClaimSource,
-} from '#runtime/room/corroboration.ts';
+} from '#runtime/membership/corroboration.ts';
 import { markCommandVerbatim } from '../untrusted/mark-verbatim.ts';
 import type { ConsistentCut } from '#runtime/cluster/causal-order.ts';
 import type { StepBatch } from '#runtime/cluster/cluster-events.ts';

@@ -1,7 +1,7 @@
 /** Words for what people do at their message desks. */
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { CountedDeed } from '#runtime/room/desk/messages.ts';
+import type { CountedDeed } from '#runtime/reports/desk-deeds.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 
 const verbs: Readonly<Record<CountedDeed['act'], string>> = {

@@ -8,7 +8,7 @@ import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import { otherPartitionSide, type PartitionSides } from '#runtime/room/config/room-config.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { ConsistentCut } from '#runtime/cluster/causal-order.ts';
 import { describeClockStop, describeDeed } from './desk-texts.ts';
@@ -17,13 +17,13 @@ import {
   describeForkPosition,
   isForkOfLogs,
   type ReportedFork,
-} from '#runtime/room/accountability/fork-detector.ts';
+} from '#runtime/forks/fork-detector.ts';
 import type { ReplicaCondition } from '#runtime/cluster/seat-view.ts';
 import { CommitLogger } from './commit-logger.ts';
 import type { EventLog } from './event-log.ts';
 import { ReplicaNoteLogger } from './replica-note-logger.ts';
 import { EventSources } from './event-sources.ts';
-import { isCorroborated, trustedClaimSource } from '#runtime/room/corroboration.ts';
+import { isCorroborated, trustedClaimSource } from '#runtime/membership/corroboration.ts';
 import { linkPathLabels } from '../link-text.ts';
 import { describeClockChange, describeDiskChange } from '../seat-text.ts';
 import { describeLagChange } from '../slowness-text.ts';

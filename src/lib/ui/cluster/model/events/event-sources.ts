@@ -2,7 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { RateLimiter } from '#runtime/platform/rate-limiter.ts';
-import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';
+import { isCorroborated, type ClaimSource } from '#runtime/membership/corroboration.ts';
 
 /**
  * The rate limit for one member's lines: the burst size, then the rate per second. Honest members stay below it, and a

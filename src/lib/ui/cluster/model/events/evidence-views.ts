@@ -14,13 +14,13 @@ import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ProvedFork, ForkSide } from '#runtime/room/accountability/evidence-archive.ts';
 import { formatMessage } from '#runtime/tab/message-description.ts';
-import type { Genesis } from '#runtime/room/epoch/genesis.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
 import type { FaultDeclaration } from '#runtime/room/messages.ts';
 import {
   describeEquivocation,
   type LieVersion,
   plainWords,
-} from '#ui/cluster/lies/lie-versions.ts';
+} from '#ui/cluster/lies/told/lie-versions.ts';
 import { proposalKey, type ProposalReports } from './proposal-index.ts';
 import type { Viewer } from '#runtime/cluster/seat-views.ts';
 

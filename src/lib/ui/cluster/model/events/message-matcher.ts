@@ -4,8 +4,8 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
-import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
-import type { ReplicaStepId } from '#runtime/host/trace.ts';
+import type { WireTraceEvent } from '#runtime/host/trace/trace-wire.ts';
+import type { ReplicaStepId } from '#runtime/host/trace/trace.ts';
 import type { StepVectorClock, SpaceTimePoint } from './space-time-chart.ts';
 
 /** The most unmatched messages kept per sender. Older ones were lost, or their receipt was not traced. */

@@ -20,7 +20,7 @@ import type {
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { decidingVotesOf, type ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
-import { isCorroborated, trustedClaimSource } from '#runtime/room/corroboration.ts';
+import { isCorroborated, trustedClaimSource } from '#runtime/membership/corroboration.ts';
 import type { EventSources } from './event-sources.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
 import type { ProvedProposal } from '#runtime/room/accountability/proved-contents.ts';

@@ -7,7 +7,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
-import { isCorroborated, type ClaimSource } from '#runtime/room/corroboration.ts';
+import { isCorroborated, type ClaimSource } from '#runtime/membership/corroboration.ts';
 import { isConfirmedLeader } from '../confirmed-state.ts';
 import type { ConsistentCut, TracedStep } from '#runtime/cluster/causal-order.ts';
 import type { EventLog } from './event-log.ts';

@@ -7,7 +7,7 @@
  */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { MessageSummary } from '#protocols/shared/contract/display/summary.ts';
-import type { WireTraceEvent } from '#runtime/host/trace-wire.ts';
+import type { WireTraceEvent } from '#runtime/host/trace/trace-wire.ts';
 import type { ReplicaCondition } from '#runtime/cluster/seat-view.ts';
 import type { ConsistentCut, TracedStep } from '#runtime/cluster/causal-order.ts';
 import { messagesSentBy, MessageMatcher, type SentMessage } from './message-matcher.ts';

@@ -8,8 +8,8 @@ import { commandSchema, resultSchema } from '#protocols/shared/contract/service/
 import type { UntrustedTextKind } from '#protocols/shared/contract/display/untrusted-text.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { DeepReadonly } from '#protocols/shared/contract/display/summary.ts';
-import { type TraceBatch, traceBatchSchema } from '#runtime/host/trace-wire.ts';
-import { deedSchema } from '#runtime/room/desk/messages.ts';
+import { type TraceBatch, traceBatchSchema } from '#runtime/host/trace/trace-wire.ts';
+import { deedSchema } from '#runtime/reports/desk-deeds.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import type {
   WriterClaim,

@@ -5,7 +5,7 @@ import type { Bit } from '#protocols/shared/contract/instances.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { decides, nextEstimate } from '#protocols/shared/kit/agreement/rules.ts';
 import { sharesNeeded } from '#protocols/shared/kit/signatures/threshold.ts';
-import { highestPlausibleNumber, isCorroborated } from '#runtime/room/corroboration.ts';
+import { highestPlausibleNumber, isCorroborated } from '#runtime/membership/corroboration.ts';
 import { lastShownInstance } from '#ui/cluster/model/consensus-instances.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 

@@ -5,7 +5,7 @@
   import { eraColour } from '#ui/base/kit/graphics/colours.ts';
   import ScrollRegion from '#ui/base/kit/layout/ScrollRegion.svelte';
   import Text from '#ui/base/translation/Text.svelte';
-  import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
+  import { highestCorroboratedNumber } from '#runtime/membership/corroboration.ts';
   import { startedInstancesOf, lastShownInstance } from '#ui/cluster/model/consensus-instances.ts';
   import type { ProtocolDetailProps } from '#ui/cluster/protocols/protocol-ui.ts';
   import ReplicaTable from '#ui/cluster/protocols/ReplicaTable.svelte';

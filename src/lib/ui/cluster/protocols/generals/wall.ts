@@ -1,7 +1,11 @@
 /** The table for the wall: which orders each honest lieutenant has received, and from whom. */
 import { settingOf } from '#protocols/generals/setting.ts';
 import { detailOf } from '#protocols/generals/summary.ts';
-import { describeEquivocation, groupVersions, plainWords } from '#ui/cluster/lies/lie-versions.ts';
+import {
+  describeEquivocation,
+  groupVersions,
+  plainWords,
+} from '#ui/cluster/lies/told/lie-versions.ts';
 import { lastShownInstance } from '#ui/cluster/model/consensus-instances.ts';
 import { seatNamesOf } from '#ui/cluster/model/seat-text.ts';
 import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';

@@ -7,7 +7,7 @@ import {
   highestPlausibleNumber,
   isCorroborated,
   highestCorroboratedNumber,
-} from '#runtime/room/corroboration.ts';
+} from '#runtime/membership/corroboration.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 
 /** A seat together with the block tree that its replica has reported. */

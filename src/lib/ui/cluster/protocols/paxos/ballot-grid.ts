@@ -7,7 +7,7 @@ import {
   highestPlausibleNumber,
   isCorroborated,
   highestCorroboratedNumber,
-} from '#runtime/room/corroboration.ts';
+} from '#runtime/membership/corroboration.ts';
 import { clusterCommitIndex } from '#ui/cluster/model/confirmed-state.ts';
 import type { HistoryMoment } from '#ui/cluster/time/stage-history.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';

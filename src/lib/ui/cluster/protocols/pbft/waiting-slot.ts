@@ -1,7 +1,7 @@
 /** Why a slot of PBFT is not committed after its primary has proposed two batches. */
 import { slotLabel } from '#protocols/pbft/evidence.ts';
 import { detailOf, type VotesSummary } from '#protocols/pbft/summary.ts';
-import { wordsForBatch } from '#ui/cluster/lies/lie-versions.ts';
+import { wordsForBatch } from '#ui/cluster/lies/told/lie-versions.ts';
 import type { WaitingSlotFinder } from '#ui/cluster/protocols/protocol-ui.ts';
 
 const countOf = ({ counted, late }: VotesSummary): number => counted.length + late.length;

@@ -17,7 +17,7 @@ import {
   highestPlausibleNumber,
   isCorroborated,
   highestCorroboratedNumber,
-} from '#runtime/room/corroboration.ts';
+} from '#runtime/membership/corroboration.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { valueLabelsOf, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 

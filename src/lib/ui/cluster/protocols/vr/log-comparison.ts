@@ -2,7 +2,7 @@
 import { batchText } from '#ui/cluster/model/batch-text.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { type VrDetail, shownOpsMax } from '#protocols/vr/summary.ts';
-import { highestCorroboratedNumber } from '#runtime/room/corroboration.ts';
+import { highestCorroboratedNumber } from '#runtime/membership/corroboration.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { valueLabelsOf, type ValueLabel } from '#ui/cluster/model/value-labels.ts';
 

@@ -7,7 +7,7 @@
   import type { LookContext } from '../ring/seat-look.ts';
   import RingNode from '../ring/RingNode.svelte';
   import { getRoomProtocol } from '#ui/cluster/protocols/protocol-context.ts';
-  import { Membership } from '#runtime/room/membership.ts';
+  import { Membership } from '#runtime/membership/membership.ts';
   import type { LegendFilter, LegendMark } from './legend-filter.ts';
 
   /** Explains how replicas look. The same component draws them in the ring. */

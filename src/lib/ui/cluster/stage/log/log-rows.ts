@@ -8,7 +8,7 @@ import {
   type ValueLabel,
   type ValueLabelOptions,
 } from '#ui/cluster/model/value-labels.ts';
-import { highestPlausibleNumber, isCorroborated } from '#runtime/room/corroboration.ts';
+import { highestPlausibleNumber, isCorroborated } from '#runtime/membership/corroboration.ts';
 import { committedIndexOf, isReplicaDown, type SeatView } from '#runtime/cluster/seat-view.ts';
 
 export type LogCell =

@@ -13,7 +13,7 @@ import { isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { sanitizeInline, joinNames } from '#protocols/shared/contract/display/words.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
-import { isCorroborated } from '#runtime/room/corroboration.ts';
+import { isCorroborated } from '#runtime/membership/corroboration.ts';
 import type { DisputedEntry } from '#ui/cluster/headline/dispute.ts';
 import { batchText, noCommandLabel } from '#ui/cluster/model/batch-text.ts';
 import { instanceRows, startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
+  import type { DrawnLie } from '#ui/cluster/lies/told/drawn-lie.ts';
   import type { Faces } from '#ui/cluster/model/faces.ts';
   import Badge from '#ui/cluster/signs/Badge.svelte';
   import {

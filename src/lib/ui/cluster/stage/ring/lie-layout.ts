@@ -3,8 +3,8 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
-import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
-import { briefTextOf, type LieVersion, sentAmong } from '#ui/cluster/lies/lie-versions.ts';
+import type { DrawnLie } from '#ui/cluster/lies/told/drawn-lie.ts';
+import { briefTextOf, type LieVersion, sentAmong } from '#ui/cluster/lies/told/lie-versions.ts';
 import { describeFace, type Face } from '#ui/cluster/model/faces.ts';
 import {
   boxAround,

@@ -4,7 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { PartitionSides } from '#runtime/room/config/room-config.ts';
 import { distinctInitialsOf } from '#ui/base/kit/text/names.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
-import type { DrawnLie } from '#ui/cluster/lies/drawn-lie.ts';
+import type { DrawnLie } from '#ui/cluster/lies/told/drawn-lie.ts';
 import { facesOf } from '#ui/cluster/model/faces.ts';
 import { isLeading, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { colouredValueIn } from '#ui/cluster/model/value-labels.ts';

@@ -5,7 +5,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { shorten } from '#protocols/shared/contract/display/words.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { isCorroborated } from '#runtime/room/corroboration.ts';
+import { isCorroborated } from '#runtime/membership/corroboration.ts';
 import { clientOfMember } from '#runtime/simulator/client-members.ts';
 import { typedCommandText } from '#ui/cluster/model/batch-text.ts';
 import type { CommandHistoryEntry } from '#ui/cluster/model/events/command-history.ts';

@@ -5,7 +5,7 @@
   import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
   import { previewEdit, type Change, type Editor } from '#runtime/desk/edit.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import LieValue from '#ui/cluster/lies/LieValue.svelte';
+  import LieValue from '#ui/cluster/lies/told/LieValue.svelte';
   import FieldRows from '#ui/cluster/message/FieldRows.svelte';
   import FieldValue from '#ui/cluster/message/FieldValue.svelte';
   import { commandOf, partAt, type Field } from '#ui/cluster/message/fields.ts';

@@ -8,7 +8,7 @@
   import { descriptionText } from '#runtime/tab/message-description.ts';
   import { media } from '#ui/base/kit/styles/media.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import { getConvictions } from '#ui/cluster/lies/convictions-context.ts';
+  import { getConvictions } from '#ui/cluster/lies/evidence/convictions-context.ts';
   import { messageFields } from '#ui/cluster/message/fields.ts';
   import type { MessageReader } from '#ui/cluster/message/message-text.ts';
   import { getPeopleDirectory } from '#ui/cluster/model/people-context.ts';

@@ -4,7 +4,7 @@
   import WhyButton from '#ui/base/kit/glossary/WhyButton.svelte';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import LieValue from '#ui/cluster/lies/LieValue.svelte';
+  import LieValue from '#ui/cluster/lies/told/LieValue.svelte';
   import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';
   import RefusalWhy from './RefusalWhy.svelte';
   import type { Reaction } from './reactions.ts';

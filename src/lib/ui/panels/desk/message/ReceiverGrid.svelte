@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import Text from '#ui/base/translation/Text.svelte';
-  import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
+  import type { LieVersion } from '#ui/cluster/lies/told/lie-versions.ts';
   import { filteredValueColour } from '#ui/cluster/model/value-labels.ts';
   import type { Receivers, Version } from './draft.ts';
 

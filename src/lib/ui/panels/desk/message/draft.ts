@@ -17,7 +17,7 @@ import {
 import { signatureClaimsIn } from '#runtime/host/crypto/signature-claims.ts';
 import type { DeskCommand, RowView } from '#runtime/tab/desk-view.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
-import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
+import type { LieVersion } from '#ui/cluster/lies/told/lie-versions.ts';
 import { batchLabelOf, type DigestMeaning } from '#ui/cluster/message/message-text.ts';
 
 export type Version = 'original' | 'edited';

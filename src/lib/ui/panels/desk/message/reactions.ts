@@ -5,11 +5,11 @@ import { messageSummarySchema } from '#protocols/shared/contract/display/summary
 import { joinNames, sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isReplicaDown } from '#runtime/cluster/seat-view.ts';
-import type { InputRefusal } from '#runtime/host/receipts.ts';
+import type { InputRefusal } from '#runtime/host/trace/receipts.ts';
 import type { DeskView, RowView } from '#runtime/tab/desk-view.ts';
 import { withoutRuleIds } from '#ui/base/kit/text/rule-ids.ts';
-import type { LieVersion } from '#ui/cluster/lies/lie-versions.ts';
-import { unreachedFrom } from '#ui/cluster/lies/told-lies.ts';
+import type { LieVersion } from '#ui/cluster/lies/told/lie-versions.ts';
+import { unreachedFrom } from '#ui/cluster/lies/told/told-lies.ts';
 import { capitalized } from '#ui/base/kit/text/names.ts';
 import { batchLabelOf } from '#ui/cluster/message/message-text.ts';
 import type { ConvictionView } from '#ui/cluster/model/events/evidence-views.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { divergenceTickOf, type SimulationBranch } from './branch-tree.ts';
-  import { simulatedPicture } from '../simulated-picture.ts';
+  import { simulatedPicture } from '../views/simulated-picture.ts';
   import type { SimulatedCluster } from '../simulated-cluster.svelte.ts';
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
   import Text from '#ui/base/translation/Text.svelte';

@@ -2,7 +2,7 @@
   import { onMount } from 'svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { findDecisiveEvent, type DecisiveEvent } from './decisive-event.ts';
-  import type { SimulationTimeline } from '../simulation-timeline.ts';
+  import type { SimulationTimeline } from '../frames/simulation-timeline.ts';
   import type { SimulatedCluster } from '../simulated-cluster.svelte.ts';
 
   /** Searches for the event that determined a branch's outcome, and offers a button that jumps to that event. */

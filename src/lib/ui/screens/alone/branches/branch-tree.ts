@@ -2,7 +2,7 @@
 import type { Script, ScriptStep } from '#protocols/shared/checking/schedule.ts';
 import type { Json, Ticks } from '#protocols/shared/contract/replica.ts';
 import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
-import { describeScriptStep } from '../script-text.ts';
+import { describeScriptStep } from '../script/script-text.ts';
 
 const textOf = (steps: ScriptStep | readonly ScriptStep[] | undefined): string =>
   canonicalJson((steps ?? null) as Json);

@@ -13,10 +13,10 @@ import { wrongAnswerIn } from '#runtime/simulator/checks/history.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 import { startedInstancesOf } from '#ui/cluster/model/consensus-instances.ts';
-import { healAllActions, timerExpiryActions, autoWriterAction } from '../script-actions.ts';
-import type { TimelineFrame } from '../timeline-frame.ts';
-import type { SimulationTimeline } from '../simulation-timeline.ts';
-import { endpointNameIn } from '../script-text.ts';
+import { healAllActions, timerExpiryActions, autoWriterAction } from '../script/script-actions.ts';
+import type { TimelineFrame } from '../frames/timeline-frame.ts';
+import type { SimulationTimeline } from '../frames/simulation-timeline.ts';
+import { endpointNameIn } from '../script/script-text.ts';
 
 export interface DecisiveEvent {
   /** The tick of the event that determined the outcome; `null` if none was found. */

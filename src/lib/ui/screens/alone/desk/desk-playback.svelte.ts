@@ -5,8 +5,8 @@
 import type { ScriptAction } from '#protocols/shared/checking/schedule.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
-import type { SimulationTimeline } from '../simulation-timeline.ts';
-import type { TimelineFrame } from '../timeline-frame.ts';
+import type { SimulationTimeline } from '../frames/simulation-timeline.ts';
+import type { TimelineFrame } from '../frames/timeline-frame.ts';
 
 /** After an act, playback goes on for this many message delays: enough for three phases of votes and their result. */
 const hopsShown = 6;

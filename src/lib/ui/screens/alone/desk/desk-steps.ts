@@ -9,7 +9,7 @@ import {
   type PacketInTransit,
 } from '#runtime/simulator/packets.ts';
 import type { DeskCommand } from '#runtime/tab/desk-view.ts';
-import type { TimelineFrame } from '../timeline-frame.ts';
+import type { TimelineFrame } from '../frames/timeline-frame.ts';
 
 type RowCommand = Extract<DeskCommand, { readonly ids: unknown }>;
 

@@ -2,12 +2,12 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
-import { envelopePart } from '#runtime/host/envelope-part.ts';
+import { envelopePart } from '#runtime/host/wire/envelope-part.ts';
 import { describeDesk, type DeskScene, type WaitingInput } from '#runtime/tab/describe-desk.ts';
 import type { DeskState } from '#runtime/desk/desk.ts';
 import type { DeskPanelView } from '#ui/panels/desk/desk-panel-view.ts';
-import type { SimulationTimeline } from '../simulation-timeline.ts';
-import type { ReplicaFrame, TimelineFrame } from '../timeline-frame.ts';
+import type { SimulationTimeline } from '../frames/simulation-timeline.ts';
+import type { ReplicaFrame, TimelineFrame } from '../frames/timeline-frame.ts';
 import { waitingRowId, waitingRowsAt } from './desk-steps.ts';
 
 /** The maximum number of waiting messages shown, because a script can put thousands in flight. */

@@ -8,7 +8,7 @@ import type { DirectedKind } from '#protocols/shared/checking/desk-act.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { hasReplicaSettings, type FaultAction } from '#runtime/controls/actions.ts';
 import { offeredWords, putLunch } from '#runtime/controls/sample-commands.ts';
-import type { LiarView } from '#ui/cluster/lies/forensics.ts';
+import type { LiarView } from '#ui/cluster/lies/evidence/forensics.ts';
 import { leadershipOf } from '#ui/cluster/headline/claims.ts';
 import { isConfirmedLeader } from '#ui/cluster/model/confirmed-state.ts';
 import { lastWriteOf } from '#ui/cluster/model/faces.ts';

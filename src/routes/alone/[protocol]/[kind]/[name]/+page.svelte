@@ -2,7 +2,7 @@
   import { goto } from '$app/navigation';
   import { page } from '$app/state';
   import { protocolNames } from '#protocols/registry.ts';
-  import { setupWithLie, setupWithBug } from '#ui/screens/alone/faulty-setups.ts';
+  import { setupWithLie, setupWithBug } from '#ui/screens/alone/setups/faulty-setups.ts';
   import SimulationPage from '#ui/screens/alone/SimulationPage.svelte';
   import LoadErrorPage from '#ui/base/site/LoadErrorPage.svelte';
   import NotFound from '#ui/base/site/NotFound.svelte';

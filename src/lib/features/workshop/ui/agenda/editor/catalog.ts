@@ -32,7 +32,7 @@ export const lessonCatalog: readonly CatalogGroup[] = chapterTitles.map((title, 
 
 /** Loads two groups of scenarios per protocol, as on the page *Scenarios*: regular ones, and classic mistakes. */
 export async function loadScenarioCatalog(): Promise<readonly CatalogGroup[]> {
-  const { bugScenariosOf } = await import('#ui/screens/alone/scenarios.ts');
+  const { bugScenariosOf } = await import('#ui/screens/alone/setups/scenarios.ts');
   const groups = protocolNames.map(async (protocol) => {
     const harness = await protocolNamed(protocol).harness();
     const entriesOf = (scenarios: typeof harness.scenarios) =>

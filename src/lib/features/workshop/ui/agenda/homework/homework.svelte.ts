@@ -7,7 +7,7 @@ import {
 } from '#features/workshop/lessons/agenda/agenda.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { StoredWork } from '#ui/base/work/stored-work.ts';
-import { isScenarioSolved } from '#ui/screens/alone/solved-scenarios.ts';
+import { isScenarioSolved } from '#ui/screens/alone/setups/solved-scenarios.ts';
 import {
   answerIn,
   homeworkProgressSchema,

@@ -10,7 +10,7 @@ import {
 } from '#features/workshop/lessons/lesson-run.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { readStageClock, type StageClock } from '#ui/cluster/time/stage-clock.ts';
-import { inFlightMessagesAt, simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
+import { inFlightMessagesAt, simulatedPicture } from '#ui/screens/alone/views/simulated-picture.ts';
 import type { ClusterTraffic } from '../slide/cluster-traffic.ts';
 import type { SimulatedLesson } from './simulated-lesson.ts';
 import {

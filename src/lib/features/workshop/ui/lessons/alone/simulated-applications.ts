@@ -6,7 +6,7 @@ import {
   type ApplicationClient,
   type ApplicationSettings,
 } from '#features/workshop/lessons/applications/applications.ts';
-import type { TraceEvent } from '#runtime/host/trace.ts';
+import type { TraceEvent } from '#runtime/host/trace/trace.ts';
 import type { Simulation } from '#runtime/simulator/simulation.ts';
 
 export interface SimulatedApplication {

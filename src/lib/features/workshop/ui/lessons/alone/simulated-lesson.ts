@@ -45,12 +45,12 @@ import {
   voteRoundOf,
   voteStateOf,
 } from '#features/workshop/lessons/lesson-run.ts';
-import type { SummarizedStep } from '#runtime/host/trace.ts';
+import type { SummarizedStep } from '#runtime/host/trace/trace.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { replicaIdOfNumber } from '#runtime/simulator/machine.ts';
-import { timerExpiryActions, scriptActionsOf } from '#ui/screens/alone/script-actions.ts';
-import { clusterSetup, simulatedMemberNames } from '#ui/screens/alone/scenarios.ts';
-import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
+import { timerExpiryActions, scriptActionsOf } from '#ui/screens/alone/script/script-actions.ts';
+import { clusterSetup, simulatedMemberNames } from '#ui/screens/alone/setups/scenarios.ts';
+import { SimulationTimeline } from '#ui/screens/alone/frames/simulation-timeline.ts';
 import {
   loadSimulatedApplication,
   type ApplicationOpener,

@@ -1,6 +1,6 @@
 /** Plays a scenario, pausing at each stop (a moment with a caption). */
-import { simulatedPicture } from '#ui/screens/alone/simulated-picture.ts';
-import { loadScenario } from '#ui/screens/alone/scenarios.ts';
+import { simulatedPicture } from '#ui/screens/alone/views/simulated-picture.ts';
+import { loadScenario } from '#ui/screens/alone/setups/scenarios.ts';
 import { SimulatedCluster } from '#ui/screens/alone/simulated-cluster.svelte.ts';
 import { playbackRates } from '#ui/cluster/time/time-travel.svelte.ts';
 import { scenarioStopsOf, type ScenarioStop } from './scenario-stops.ts';

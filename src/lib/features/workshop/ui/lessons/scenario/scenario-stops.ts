@@ -8,9 +8,9 @@ import type { Script } from '#protocols/shared/checking/schedule.ts';
 import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
 import { agendaLimits, type SlideItem } from '#features/workshop/lessons/agenda/agenda.ts';
 import { lessonLimits } from '#features/workshop/lessons/messages.ts';
-import { loadScenario, UnknownScenarioError } from '#ui/screens/alone/scenarios.ts';
-import { SimulationTimeline } from '#ui/screens/alone/simulation-timeline.ts';
-import { protocolOfScript } from '#ui/screens/alone/script-text.ts';
+import { loadScenario, UnknownScenarioError } from '#ui/screens/alone/setups/scenarios.ts';
+import { SimulationTimeline } from '#ui/screens/alone/frames/simulation-timeline.ts';
+import { protocolOfScript } from '#ui/screens/alone/script/script-text.ts';
 
 export interface ScenarioStop extends CaptionedStop {
   readonly version: ScenarioVersion;

@@ -5,11 +5,11 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import adapter from '@sveltejs/adapter-static';
-import { computeBuildVersion } from '#cli/setup/build.mjs';
-import { listFilesUnder } from '#cli/setup/files.mjs';
-import { withBlockedScriptNote } from '#runtime/version/blocked-script.mjs';
-import { browserCheckHash, withBrowserCheck } from '#runtime/version/browsers.mjs';
-import { withRetryingStart } from '#runtime/version/start-script.mjs';
+import { computeBuildVersion } from './src/cli/setup/build.mjs';
+import { listFilesUnder } from './src/cli/setup/files.mjs';
+import { withBlockedScriptNote } from './src/lib/runtime/version/blocked-script.mjs';
+import { browserCheckHash, withBrowserCheck } from './src/lib/runtime/version/browsers.mjs';
+import { withRetryingStart } from './src/lib/runtime/version/start-script.mjs';
 
 const page = 'build/index.html';
 const version = computeBuildVersion();

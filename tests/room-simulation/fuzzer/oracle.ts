@@ -8,7 +8,7 @@ import type { RoomSession } from '#runtime/room/session.ts';
 import { redrawDelayMsMax } from '#ui/base/kit/redraw-scheduler.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
-import { liarsTolerated } from '#runtime/membership/tolerance.ts';
+import { liarsTolerated } from '#runtime/forks/tolerance.ts';
 import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
 import { CoreHistories } from './groups/core-histories.ts';

@@ -24,11 +24,8 @@ import {
 } from '#runtime/membership/genesis.ts';
 import { createIdentitySigner } from '#runtime/room/seats/identity.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
-import {
-  createShareKey,
-  shareKeyProblem,
-  type ShareKey,
-} from '#runtime/room/accountability/bls-share-keys.ts';
+import { createShareKey, shareKeyProblem } from '#runtime/room/accountability/bls-share-keys.ts';
+import type { ShareKey } from '#runtime/membership/share-key.ts';
 import { genesisProblem } from '#runtime/replay/verify/genesis-line.ts';
 import { checkTranscript } from '#runtime/replay/verify/transcript.ts';
 import { vote } from '../../protocols/hotstuff/forensic-statements.ts';

@@ -12,8 +12,8 @@ import { doubleVote, pbftAccountability } from '#protocols/pbft/evidence.ts';
 import {
   EvidenceArchive,
   certificatesPerReplicaMax,
-  type ProvedFork,
 } from '#runtime/room/accountability/evidence-archive.ts';
+import type { ProvedFork } from '#runtime/forks/proofs.ts';
 import { clusterIdOf } from '#runtime/membership/genesis.ts';
 import type { RoomMessage } from '#runtime/room/messages.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';

@@ -1,8 +1,9 @@
 /** An idle tab sends few reports about its machine, and holds no change back. */
 import { expect, test } from 'vitest';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
-import type { MachineReport, TabLagReport } from '#runtime/room/messages.ts';
-import { RedundantReportFilter, reportIntervalMs } from '#runtime/room/status-reports.ts';
+import type { MachineReport, TabLagReport } from '#runtime/reports/machine.ts';
+import { RedundantReportFilter } from '#runtime/room/status-reports.ts';
+import { reportIntervalMs } from '#runtime/reports/machine.ts';
 
 const calm: TabLagReport = { presence: 'visible', lagMs: 2, pageLagMs: 3, sleeps: 0, sleptMs: 0 };
 const reportOf = (over: Partial<MachineReport>): MachineReport => ({

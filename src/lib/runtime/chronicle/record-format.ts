@@ -31,7 +31,8 @@ import {
 } from '#runtime/host/trace/trace-wire.ts';
 import { deedSchema } from '#runtime/reports/desk-deeds.ts';
 import { genesisSchema } from '#runtime/membership/genesis.ts';
-import { behavioursSchema, machineReportSchema } from '#runtime/room/messages.ts';
+import { machineReportSchema } from '#runtime/reports/machine.ts';
+import { behavioursSchema } from '#runtime/reports/fault-declaration.ts';
 import { clientReportSchema } from '#runtime/reports/operations.ts';
 import { listOf } from '#runtime/room/recording/saved-run-format.ts';
 import { storeEntriesPublishedMax } from '#runtime/tab/replica/store-publisher.ts';

@@ -11,15 +11,16 @@ import type { ClientCommand } from '#runtime/controls/actions.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { ExecutedDigest } from '#runtime/host/trace/executed-digests.ts';
 import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
-import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { ProvedFork } from '#runtime/forks/proofs.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import type { CountedDeed } from '#runtime/reports/desk-deeds.ts';
 import type { Genesis } from '#runtime/membership/genesis.ts';
-import type { FaultDeclaration, MachineReport } from '#runtime/room/messages.ts';
-import type { OperationsEvent } from '#runtime/room/session-events.ts';
+import type { MachineReport } from '#runtime/reports/machine.ts';
+import type { FaultDeclaration } from '#runtime/reports/fault-declaration.ts';
+import type { OperationsEvent } from '#runtime/reports/operations.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import type { ObservedReplica, SeatTab } from './seat-tracker.ts';
-import type { ProvedProposal } from '#runtime/room/accountability/proved-contents.ts';
+import type { ProvedProposal } from '#runtime/forks/proofs.ts';
 
 /** A trace batch. In a saved run, `summary` is `null` where the replica's state was not recorded. */
 export type StepBatch = Omit<TraceBatch<unknown>, 'summary'> & {

@@ -6,10 +6,10 @@ import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { convictionIdOf, type Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { sumMessageTotals, type MessageTotals } from '#runtime/host/trace/message-tally.ts';
-import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
+import type { ProvedFork } from '#runtime/forks/proofs.ts';
 import { ForkDetector, type ReportedFork } from '#runtime/forks/fork-detector.ts';
-import { isEpochUnsafe } from '#runtime/membership/tolerance.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import { isEpochUnsafe } from '#runtime/forks/tolerance.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import {
   confirmationsNeededAmong,
   trustedClaimSource,

@@ -15,14 +15,12 @@ import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { UnstoredWrites } from '#runtime/host/storage/disk-cache.ts';
 import { reportedChangesMax, type LeaderChange } from '#runtime/host/trace/leader-change-tally.ts';
 import { sumMessageTotals, type MessageTotals } from '#runtime/host/trace/message-tally.ts';
+import type { MachineReport, DelayReport, TabLagReport } from '#runtime/reports/machine.ts';
 import {
   emptyFaultDeclaration,
   type FaultDeclaration,
-  type MachineReport,
-  type DelayReport,
-  type TabLagReport,
-} from '#runtime/room/messages.ts';
-import { reportIntervalMs } from '#runtime/room/status-reports.ts';
+} from '#runtime/reports/fault-declaration.ts';
+import { reportIntervalMs } from '#runtime/reports/machine.ts';
 import type { StepBatch } from './cluster-events.ts';
 import type { ReplicaCondition, SeatView } from './seat-view.ts';
 

@@ -7,7 +7,7 @@ import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.
 import { type ReplicaSettings, noReplicaSettings } from '#runtime/controls/actions.ts';
 import type { UnstoredWrites } from '#runtime/host/storage/disk-cache.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import type { DelayReport, TabLagReport } from '#runtime/room/messages.ts';
+import type { DelayReport, TabLagReport } from '#runtime/reports/machine.ts';
 import { type ClaimSource, trustedClaimSource } from '#runtime/membership/corroboration.ts';
 import type { Membership } from '#runtime/membership/membership.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';

@@ -2,7 +2,7 @@
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { heartbeatsMissedMs, stretchFor } from '#protocols/shared/contract/timing.ts';
 import { linkFaultAfter, type LinkFault } from '#runtime/controls/link-fault.ts';
-import { otherPartitionSide } from '#runtime/room/config/room-config.ts';
+import { otherPartitionSide } from '#runtime/membership/partition.ts';
 import { claimSourceIn, seatIn, type ClusterState } from './cluster-model.ts';
 import { seatStaleMs, type SeatState } from './seat-tracker.ts';
 import { liarStatusOf, seatView, type ReplicaCondition, type SeatView } from './seat-view.ts';

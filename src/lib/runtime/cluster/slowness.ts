@@ -4,7 +4,7 @@
  * nothing is claimed.
  */
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import type { TabLagReport } from '#runtime/room/messages.ts';
+import type { TabLagReport } from '#runtime/reports/machine.ts';
 
 export interface SeatSlowness {
   /**

@@ -1,6 +1,6 @@
 /** What the seats of a cluster say about its safety. Headlines and the reports of groups both judge by it. */
 import { findHarm, type Harm } from '#runtime/forks/harm.ts';
-import { liarsTolerated } from '#runtime/membership/tolerance.ts';
+import { liarsTolerated } from '#runtime/forks/tolerance.ts';
 import { isVotingSeat, type SeatView } from './seat-view.ts';
 
 /** The parts of a picture that decide how many liars a cluster has, and how many it tolerates. */

@@ -13,7 +13,7 @@ import {
   type RoomConfig,
   type SignedRoomConfig,
 } from '#runtime/room/config/room-config.ts';
-import { liarsTolerated } from '#runtime/membership/tolerance.ts';
+import { liarsTolerated } from '#runtime/forks/tolerance.ts';
 import { automaticPaces } from '#runtime/room/epoch/automatic-pace.ts';
 import type { Genesis } from '#runtime/membership/genesis.ts';
 import { groupLimits } from '#runtime/hall/group-limits.ts';

@@ -12,7 +12,7 @@ import { paceSchema, clusterTiming, type Timing } from '#protocols/shared/contra
 import { protocolNamed, roomProtocolNames, type RoomProtocolName } from '#protocols/registry.ts';
 import { nameSchema } from '#signaling/rules/names.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
-import { shareKeySchema } from '#runtime/room/accountability/bls-share-keys.ts';
+import { shareKeySchema } from './share-key.ts';
 
 export const publicKeySchema = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
 export const roomCodeFieldSchema = v.pipe(v.string(), v.maxLength(16));

@@ -11,11 +11,11 @@ import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.
 import type { LogicalMoment } from '#runtime/host/trace/logical-clock.ts';
 import { eventsPerBatchMax, type WireTraceEvent } from '#runtime/host/trace/trace-wire.ts';
 import { clusterIdOf, epochTimingOf, type Genesis } from '#runtime/membership/genesis.ts';
+import { roomMessageSchema } from '#runtime/room/messages.ts';
 import {
   emptyFaultDeclaration,
-  roomMessageSchema,
   type FaultDeclaration,
-} from '#runtime/room/messages.ts';
+} from '#runtime/reports/fault-declaration.ts';
 import type { SavedRunHeader, SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
 import { ReceiptIndex } from './recorded-messages.ts';
 import type { ReplayedIncarnation } from './replayed-incarnation.ts';

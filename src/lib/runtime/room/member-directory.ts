@@ -2,7 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { membersKeptMax } from '#protocols/shared/kit/collections/member-map.ts';
 import type { DeviceReport } from './entry/device-report.ts';
-import type { ShareKey } from './accountability/bls-share-keys.ts';
+import type { ShareKey } from '#runtime/membership/share-key.ts';
 
 export interface MemberInfo {
   readonly id: MemberId;

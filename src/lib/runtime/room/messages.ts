@@ -1,22 +1,16 @@
 /** Messages between the pages of a room over their links, besides consensus. Each has a row in guard/message-table.ts. */
 import * as v from 'valibot';
-import { delayMsMax } from '#protocols/shared/contract/timing.ts';
-import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
 import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/service/client.ts';
 import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
-import { signalingLimits } from '#signaling/rules/messages.ts';
 import { groupMessageSchemas } from './split/messages.ts';
-import { replicaSettingsSchema } from '#runtime/controls/actions.ts';
-import { linkFaultSchema } from '#runtime/controls/link-fault.ts';
-import { unstoredWritesSchema } from '#runtime/host/storage/disk-cache.ts';
 import { traceDetailSchema } from '#runtime/host/trace/trace-wire.ts';
 import { clusterIdSchema } from '#runtime/host/wire/wire.ts';
 import type { Activity } from './activity.ts';
 import { floodReportSchema } from './guard/flood-reports.ts';
-import { botsMax, signedRoomConfigSchemaOf } from './config/room-config.ts';
+import { signedRoomConfigSchemaOf } from './config/room-config.ts';
 import { deskMessageSchemas } from '#runtime/reports/desk-deeds.ts';
 import { deviceReportSchema } from './entry/device-report.ts';
-import { shareKeySchema } from './accountability/bls-share-keys.ts';
+import { shareKeySchema } from '#runtime/membership/share-key.ts';
 import { slotsPerAnswerMax } from './accountability/divergence-detector.ts';
 import { diskLostSchema } from './seats/lost-disk.ts';
 import { membershipClaimSchema } from './membership-exchange.ts';
@@ -29,6 +23,9 @@ import { stateMessageSchemas } from './epoch/state-download.ts';
 import { recordingSchema, recordingWantedSchema } from './recording/messages.ts';
 import { rollCallAnswerSchema, rollCallStatusSchema } from './roll-call/messages.ts';
 import { activeSchema } from './writing/idle-tracker.ts';
+import { membersMax } from '#runtime/membership/room-size.ts';
+import { behavioursSchema } from '#runtime/reports/fault-declaration.ts';
+import { linkFaultsSchema } from '#runtime/reports/machine.ts';
 
 /**
  * The message with which a facilitator shows a past moment on all screens. It is not in the room config, because it
@@ -45,41 +42,6 @@ export const lookBackMessageSchema = v.strictObject({
 });
 
 export type LookBackMessage = v.InferOutput<typeof lookBackMessageSchema>;
-
-const membersMax = signalingLimits.membersPerRoomMax + botsMax;
-
-/** The link faults that a person has set in their tab. */
-const faultsSchema = v.pipe(v.array(linkFaultSchema), v.maxLength(membersMax), v.readonly());
-
-/** The maximum number of Byzantine behaviours that one replica may have at once. */
-const behavioursMax = 8;
-
-export const behavioursSchema = v.pipe(
-  v.array(v.omit(behaviourSchema, ['source', 'words'])),
-  v.maxLength(behavioursMax),
-);
-
-/** A person's declaration that their own replica no longer follows the protocol. It is no evidence. */
-export interface FaultDeclaration {
-  /** The replica's Byzantine behaviours; empty if it is honest. */
-  readonly behaviours: v.InferOutput<typeof behavioursSchema>;
-  /** Whether a lie has changed a message at any time in this epoch. */
-  readonly hasLied: boolean;
-  /** Whether the replica's disk was deleted. Its seat stays empty: with the old key, it could vote twice. */
-  readonly lostDisk: boolean;
-  /**
-   * Whether a crash lost writes that a lying disk had acknowledged. The replica keeps its key, and may equivocate
-   * (DK3).
-   */
-  readonly lostWrites: boolean;
-}
-
-export const emptyFaultDeclaration: FaultDeclaration = {
-  behaviours: [],
-  hasLied: false,
-  lostDisk: false,
-  lostWrites: false,
-};
 
 /** The batches or blocks that the statements of a proof name by their digests (accountability/proved-contents.ts). */
 const contentsSchema = v.exactOptional(v.pipe(v.array(v.unknown()), v.maxLength(2)));
@@ -113,7 +75,7 @@ export const roomMessageSchema = v.variant('type', [
     state: digestSchema,
   }),
   /** Faults of the sender's own links. Even members that are cut off get this: faults are declared, not detected. */
-  v.strictObject({ type: v.literal('faults'), cluster: clusterIdSchema, faults: faultsSchema }),
+  v.strictObject({ type: v.literal('faults'), cluster: clusterIdSchema, faults: linkFaultsSchema }),
   v.strictObject({
     type: v.literal('declared'),
     cluster: clusterIdSchema,
@@ -220,47 +182,6 @@ export type ForensicsMessage = Extract<
       | 'fork';
   }
 >;
-
-/** How smoothly a tab runs, as it measures itself and as its browser reports. */
-const lagReportSchema = v.strictObject({
-  /** How late messages reach its page, and how late the page's own timers fire, in ms. */
-  lagMs: integerSchema,
-  pageLagMs: integerSchema,
-  presence: v.picklist(['visible', 'hidden', 'frozen', 'away']),
-  /** How often the tab was suspended for seconds since the page loaded, and the last suspension's length in ms. */
-  sleeps: integerSchema,
-  sleptMs: integerSchema,
-});
-export type TabLagReport = v.InferOutput<typeof lagReportSchema>;
-
-const delayReportSchema = v.strictObject({
-  /** Whether the member's own device stalls, or a quorum of the others answers late. */
-  cause: v.picklist(['device', 'links']),
-  /** The longest recent stall or round trip. */
-  ms: v.pipe(integerSchema, v.maxValue(delayMsMax)),
-});
-export type DelayReport = v.InferOutput<typeof delayReportSchema>;
-
-/** A page's report about its replica's machine. It is sent with the trace, and the same faults cut it. */
-export const machineReportSchema = v.strictObject({
-  type: v.literal('machine'),
-  cluster: clusterIdSchema,
-  condition: v.picklist(['running', 'crashed', 'paused', 'starting', 'halted']),
-  incarnation: integerSchema,
-  ...replicaSettingsSchema.entries,
-  faults: faultsSchema,
-  /** How smoothly the tab runs; `null` if several replicas share one page. */
-  lag: v.nullable(lagReportSchema),
-  /** The delay for which the replica's timeouts are stretched. Present while they are. */
-  delay: v.exactOptional(delayReportSchema),
-  /** The number of messages that wait for the replica. It is reported only while the room is frozen. */
-  waiting: v.optional(integerSchema),
-  /** The number of messages that its desk holds. Present while there are any. */
-  held: v.exactOptional(integerSchema),
-  /** Writes that a lying disk has acknowledged but not stored. Present while there are any, and after their loss. */
-  unstored: v.exactOptional(unstoredWritesSchema),
-});
-export type MachineReport = v.InferOutput<typeof machineReportSchema>;
 
 /** The maximum number of store entries in one report to a watcher. */
 export const storeReportEntriesMax = 48;

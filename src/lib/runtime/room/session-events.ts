@@ -7,24 +7,17 @@ import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { SettledCommand } from '#runtime/tab/client/client-machine.ts';
 import type { EntryWriters } from '#runtime/tab/worker-messages.ts';
-import type { ProvedFork } from './accountability/evidence-archive.ts';
+import type { ProvedFork } from '#runtime/forks/proofs.ts';
 import type { RoomConfigUpdate } from './config/config-store.ts';
 import type { CountedDeed } from '#runtime/reports/desk-deeds.ts';
 import type { ReplicaControlsEvent } from './member-replica-controls.ts';
 import type { EpochEvent, EpochRun } from './epoch/epoch-run.ts';
 import type { SummarizedStep } from '#runtime/host/trace/trace.ts';
-import type { FaultDeclaration, LookBackMessage, MachineReport, StoreReport } from './messages.ts';
-import type { ClientReport } from '#runtime/reports/operations.ts';
+import type { LookBackMessage, StoreReport } from './messages.ts';
+import type { MachineReport } from '#runtime/reports/machine.ts';
+import type { FaultDeclaration } from '#runtime/reports/fault-declaration.ts';
+import type { OperationsEvent } from '#runtime/reports/operations.ts';
 import type { RollCallMessage } from './roll-call/messages.ts';
-
-/** What the client of `from` says about its operations in the epoch with this number. */
-export interface OperationsEvent extends ClientReport {
-  readonly type: 'operations';
-  readonly from: MemberId;
-  readonly epoch: number;
-  /** Set if it answers a question of this tab: how long ago that was sent, in ms. */
-  readonly roundTripMs?: number;
-}
 
 /** Events of a session, for screens and tests. */
 export type SessionEvent =

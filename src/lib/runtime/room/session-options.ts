@@ -6,7 +6,7 @@ import type { Activity } from './activity.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import type { GroupMembership } from './split/handles.ts';
 import type { SeatFileOptions } from './files/seat-file.ts';
-import type { TabLagReport } from './messages.ts';
+import type { TabLagReport } from '#runtime/reports/machine.ts';
 import type { LinkDialer } from './relays/relay-manager.ts';
 import type { Seat } from './seats/seats.ts';
 import type { DeviceCapabilities, MemberPlatform } from '#runtime/tab/member-platform.ts';

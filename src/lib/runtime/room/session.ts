@@ -17,11 +17,8 @@ import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.t
 import type { TimeMode } from '#runtime/tab/worker-messages.ts';
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { periodicCheckSlackMs, type Clock } from '#runtime/platform/clock.ts';
-import {
-  otherPartitionSide,
-  type RoomConfig,
-  type SignedRoomConfig,
-} from './config/room-config.ts';
+import type { RoomConfig, SignedRoomConfig } from './config/room-config.ts';
+import { otherPartitionSide } from '#runtime/membership/partition.ts';
 import { configSummaryOf } from './config/config-summary.ts';
 import { FacilitatorPresence } from './config/facilitator-presence.ts';
 import { RoomConfigStore, type RoomConfigUpdate } from './config/config-store.ts';

@@ -9,7 +9,8 @@ import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
 import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
 import { encodeSection } from './guard/sections.ts';
-import type { MachineReport, RoomMessage } from './messages.ts';
+import type { RoomMessage } from './messages.ts';
+import type { MachineReport } from '#runtime/reports/machine.ts';
 import {
   declaredFaults,
   buildMachineReport,

@@ -6,17 +6,10 @@ import type { FaultyMesh } from '#runtime/mesh/faults.ts';
 import type { ReplicaMachineState } from '#runtime/tab/replica/replica-machine.ts';
 import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';
 import type { EpochRun } from './epoch/epoch-run.ts';
-import {
-  storeReportEntriesMax,
-  type MachineReport,
-  type StoreReport,
-  type TabLagReport,
-  storeReportAppendersMax,
-} from './messages.ts';
+import { storeReportEntriesMax, type StoreReport, storeReportAppendersMax } from './messages.ts';
+import type { MachineReport, TabLagReport } from '#runtime/reports/machine.ts';
 import { truncateText } from './moderation/writer-index.ts';
-
-/** Pause between a tab's reports about its machine, in ms. After three missing reports its seat counts as stale. */
-export const reportIntervalMs = 1_000;
+import { reportIntervalMs } from '#runtime/reports/machine.ts';
 
 /** The report interval, doubled in a large room because everybody reports to everybody. */
 export const reportIntervalMsFor = (members: number): number =>

@@ -11,7 +11,7 @@ import {
   workerMessageRules,
   type MessageType,
 } from '#runtime/room/guard/message-table.ts';
-import { reportIntervalMs } from '#runtime/room/status-reports.ts';
+import { reportIntervalMs } from '#runtime/reports/machine.ts';
 import type { PacketInTransit } from '#runtime/simulator/packets.ts';
 import { runScript } from '#runtime/simulator/run.ts';
 import { harnessOf } from '../../../protocols/fixtures/harnesses.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { protocolNamed, type RoomProtocolName, roomProtocolNames } from '#protocols/registry.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import { captionOf, headlineOf } from '#ui/cluster/headline/headline.ts';
 import { titleText } from '#ui/cluster/headline/line.ts';
 import { type HeadlineContext, newsMs, standstillMs } from '#ui/cluster/headline/situation.ts';

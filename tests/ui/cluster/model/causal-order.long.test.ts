@@ -4,7 +4,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
-import type { MachineReport } from '#runtime/room/messages.ts';
+import type { MachineReport } from '#runtime/reports/machine.ts';
 import {
   CausalOrderBuffer,
   type ConsistentCut,

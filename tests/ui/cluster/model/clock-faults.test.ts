@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import type { ClockRate } from '#protocols/shared/contract/device-clock.ts';
 import { noReplicaSettings, faultlessDevice } from '#runtime/controls/actions.ts';
-import { machineReportSchema, type MachineReport } from '#runtime/room/messages.ts';
+import { machineReportSchema, type MachineReport } from '#runtime/reports/machine.ts';
 import { SeatTracker } from '#runtime/cluster/seat-tracker.ts';
 import { describeClockChange, deviceFaultTexts } from '#ui/cluster/model/seat-text.ts';
 import { traceBatchOf } from './trace-fixtures.ts';

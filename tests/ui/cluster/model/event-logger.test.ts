@@ -3,7 +3,7 @@ import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { RaftNote } from '#protocols/raft/events.ts';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
 import type { WireTraceEvent, TraceBatch } from '#runtime/host/trace/trace-wire.ts';
-import type { FaultDeclaration } from '#runtime/room/messages.ts';
+import type { FaultDeclaration } from '#runtime/reports/fault-declaration.ts';
 import { CausalOrderBuffer, type ConsistentCut } from '#runtime/cluster/causal-order.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { SeatTracker } from '#runtime/cluster/seat-tracker.ts';

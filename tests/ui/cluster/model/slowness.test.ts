@@ -1,7 +1,7 @@
 /** When a seat is called slow instead of dead, and when nothing is claimed. */
 import { describe, expect, test } from 'vitest';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import type { TabLagReport } from '#runtime/room/messages.ts';
+import type { TabLagReport } from '#runtime/reports/machine.ts';
 import { slowTabLagMsMin, seatSlownessOf } from '#runtime/cluster/slowness.ts';
 import { describeLagChange } from '#ui/cluster/model/slowness-text.ts';
 

@@ -16,7 +16,7 @@ import { untrustedText, schemaMarkOf } from '#protocols/shared/contract/display/
 import { textSchema } from '#protocols/shared/contract/display/summary.ts';
 import { traceBatchSchema } from '#runtime/host/trace/trace-wire.ts';
 import { lieComparisonSchema } from '#runtime/lie/comparison.ts';
-import { machineReportSchema } from '#runtime/room/messages.ts';
+import { machineReportSchema } from '#runtime/reports/machine.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { messageDescriptionSchema } from '#runtime/tab/message-description.ts';
 import { lieReportSchema } from '#runtime/tab/worker-messages.ts';

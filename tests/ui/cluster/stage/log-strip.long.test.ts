@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { EntrySummary } from '#protocols/shared/contract/display/summary.ts';
 import { protocolNamed, protocolNames, type RoomProtocolName } from '#protocols/registry.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';
 import {

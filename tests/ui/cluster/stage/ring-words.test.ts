@@ -1,7 +1,7 @@
 /** What the ring says about its sides and its replicas. */
 import { describe, expect, test } from 'vitest';
 import { protocolNames } from '#protocols/registry.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import { movedAcross, suggestedPartition } from '#ui/cluster/model/partition.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { protocolUiOf } from '#ui/cluster/protocols/registry.ts';

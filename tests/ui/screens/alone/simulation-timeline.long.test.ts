@@ -6,7 +6,7 @@ import { messagesInPacket, type PacketInTransit } from '#runtime/simulator/packe
 import type { DeskCommand } from '#runtime/tab/desk-view.ts';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { ringSidesOf, sideHeadingsOf } from '#ui/cluster/stage/ring/sides.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import {
   partitionActions,
   scriptActionsOf,

@@ -4,23 +4,11 @@
  * member's, since it is the facilitator who writes the roster.
  */
 import { bytesToHex, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
-import * as v from 'valibot';
 import { isValidPossessionProof, createBlsShareSigner } from '#runtime/host/crypto/bls.ts';
 import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import type { Cryptography } from '#runtime/host/crypto/cryptography.ts';
 import type { SignatureCheck } from './verification-context.ts';
-
-const hex = (digits: number) => v.pipe(v.string(), v.regex(new RegExp(`^[0-9a-f]{${digits}}$`)));
-
-export const shareKeySchema = v.strictObject({
-  /** The member's BLS public key: a compressed point of G2. */
-  key: hex(192),
-  /** Signature by `key` over itself and the member's Ed25519 key. */
-  possession: hex(96),
-  /** The member's Ed25519 signature over `key` and `possession`. */
-  signature: hex(128),
-});
-export type ShareKey = v.InferOutput<typeof shareKeySchema>;
+import type { ShareKey } from '#runtime/membership/share-key.ts';
 
 function shareKeyText({ key, possession }: Pick<ShareKey, 'key' | 'possession'>): string {
   return `synod/share-key/1 ${key} ${possession}`;

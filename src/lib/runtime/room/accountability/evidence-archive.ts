@@ -11,7 +11,6 @@ import {
   type Accountability,
   type DecisionCertificate,
   type Evidence,
-  type ForkVerdict,
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
@@ -23,7 +22,9 @@ import type { GossipItem } from '../gossip/gossip.ts';
 import { gossipDigestOf, type GossipSummaryOf } from '../gossip/messages.ts';
 import { verificationContextOf } from './verification-context.ts';
 import type { RoomMessage } from '../messages.ts';
-import { ProvedContents, type ProvedProposal } from './proved-contents.ts';
+import { ProvedContents } from './proved-contents.ts';
+import type { ProvedProposal } from '#runtime/forks/proofs.ts';
+import type { ForkSide, ProvedFork } from '#runtime/forks/proofs.ts';
 
 /** A member that has sent this much false evidence is ignored, because verifying it costs time. */
 const refusedMax = 8;
@@ -45,19 +46,6 @@ type ForkMessage = Extract<RoomMessage, { type: 'fork' }>;
 type ParsedVotes =
   | { readonly ok: true; readonly votes: DecisionCertificate }
   | { readonly ok: false; readonly error: string };
-
-/** The decision in one ledger, with the votes for it. */
-export interface ForkSide {
-  readonly replica: ReplicaId;
-  readonly votes: DecisionCertificate;
-}
-
-export interface ProvedFork {
-  /** Where the ledgers conflict, in words, such as `slot 3`. */
-  readonly what: string;
-  readonly sides: readonly [ForkSide, ForkSide];
-  readonly verdict: ForkVerdict;
-}
 
 export interface EvidenceArchiveOptions {
   readonly genesis: Genesis;

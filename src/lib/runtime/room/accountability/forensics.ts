@@ -32,12 +32,11 @@ import {
   verifiedDiskOwner,
   type DiskLostMessage,
 } from '../seats/lost-disk.ts';
+import type { ForensicsMessage, RoomMessage } from '../messages.ts';
 import {
   emptyFaultDeclaration,
-  type ForensicsMessage,
   type FaultDeclaration,
-  type RoomMessage,
-} from '../messages.ts';
+} from '#runtime/reports/fault-declaration.ts';
 import type { DiskValue, MemberStorage } from '../seats/member-storage.ts';
 import type { SessionEvent } from '../session-events.ts';
 import type { ProgressReport } from '../traces/progress.ts';

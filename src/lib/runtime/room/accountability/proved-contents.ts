@@ -1,19 +1,12 @@
 /** The batches or blocks behind the digests in an epoch's proofs. One is kept only if it hashes to a signed digest. */
 import * as v from 'valibot';
 import { summarizeBatch } from '#protocols/shared/contract/display/summary.ts';
-import type { BatchSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Accountability } from '#protocols/shared/kit/evidence/evidence.ts';
 import { isSmallContent } from '#protocols/shared/kit/evidence/proposal-contents.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { gossipDigestOf } from '../gossip/messages.ts';
-
-/** The commands behind a digest that `signer` has signed. */
-export interface ProvedProposal {
-  readonly digest: string;
-  readonly signer: MemberId;
-  readonly batch: BatchSummary;
-}
+import type { ProvedProposal } from '#runtime/forks/proofs.ts';
 
 export class ProvedContents {
   readonly #rules: Accountability;

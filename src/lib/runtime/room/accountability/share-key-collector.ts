@@ -9,7 +9,8 @@ import type { MemberDirectory } from '../member-directory.ts';
 import type { RoomMessage } from '../messages.ts';
 import type { Seat } from '../seats/seats.ts';
 import { PeerRequests } from '../peer-requests.ts';
-import { createShareKey, shareKeyProblem, type ShareKey } from './bls-share-keys.ts';
+import { createShareKey, shareKeyProblem } from './bls-share-keys.ts';
+import type { ShareKey } from '#runtime/membership/share-key.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 
 /** Stop waiting when no key has come for this long, in ms: a slow phone takes one second. */

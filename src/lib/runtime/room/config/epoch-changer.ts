@@ -15,7 +15,7 @@ import {
 import type { RoomPace } from '#protocols/shared/contract/timing.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import { isEpochUnsafe } from '#runtime/membership/tolerance.ts';
+import { isEpochUnsafe } from '#runtime/forks/tolerance.ts';
 import { firstFacilitatorOf } from '../entry/hall-hosting.ts';
 import { measurePace } from '../epoch/automatic-pace.ts';
 import { agreedEpochEndOf, hasNoCommonEndState, type EpochEndReport } from '../epoch/base-state.ts';

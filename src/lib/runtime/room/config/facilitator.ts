@@ -12,7 +12,8 @@ import {
   type ActivityConfigChange,
 } from '../activity.ts';
 import { isRunKept } from '../recording/recording-order.ts';
-import { nextConfigCounterValue, type RoomConfig, type PartitionSides } from './room-config.ts';
+import { nextConfigCounterValue, type RoomConfig } from './room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import { firstFacilitatorOf } from '../entry/hall-hosting.ts';
 import type { RoomConfigUpdate } from './config-store.ts';
 import { withoutPrivacy } from './door-changes.ts';

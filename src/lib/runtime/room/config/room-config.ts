@@ -12,7 +12,7 @@ import { integerSchema, replicaIdSchema } from '#protocols/shared/contract/servi
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
 import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import { idsSchema, shortDigestSchema } from '#protocols/shared/contract/display/summary.ts';
+import { shortDigestSchema } from '#protocols/shared/contract/display/summary.ts';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { defaultSwitchChoice, defaultProtocol, roomProtocolNames } from '#protocols/registry.ts';
 import {
@@ -49,12 +49,11 @@ import { isLieExperiment } from '#runtime/hall/experiment-messages.ts';
 import { groupSplitEntries, type GroupOrder } from '#runtime/hall/group-messages.ts';
 import type { Platform } from '#runtime/platform/platform.ts';
 import type { CodePart } from '#runtime/version/member-files.ts';
+import { botsMax } from '#runtime/membership/room-size.ts';
+import { partitionSidesSchema } from '#runtime/membership/partition.ts';
 
 /** A freeze ends automatically after this long, in case the facilitator's device dies and cannot end it. */
 export const freezeMsMax = 600_000;
-
-/** Maximum of bots in a room: each costs its tab two workers and a disk, and everybody else a link. */
-export const botsMax = 15;
 
 /** How many earlier epochs a room config lists. */
 export const earlierClustersMax = 16;
@@ -125,8 +124,7 @@ const roomConfigEntries = {
   heals: integerSchema,
   /** Counts bulk removals, including those by roll call. Each is followed by an epoch without the removed seats. */
   removalsOfMany: integerSchema,
-  /** Two sides, whose members cut their links to each other; `null`: there is no partition. */
-  partition: v.nullable(v.strictTuple([idsSchema, idsSchema])),
+  partition: v.nullable(partitionSidesSchema),
   /** Whether people may make their own replicas lie. */
   lies: v.boolean(),
   /** Whether the replicas' clients generate writes automatically, outside lessons and activities. */
@@ -179,17 +177,6 @@ export type RoomConfig = SignedRoomConfig['roomConfig'];
 
 /** The value after `count`, for the counters of a room config. It wraps, so that no deputy can use the numbers up. */
 export const nextConfigCounterValue = (count: number): number => (count < 2 ** 32 ? count + 1 : 1);
-
-export type PartitionSides = NonNullable<RoomConfig['partition']>;
-
-/** The members that the partition cuts off from `member`. Watchers are on neither side, and reach both. */
-export function otherPartitionSide(
-  sides: PartitionSides | null,
-  member: MemberId,
-): readonly MemberId[] {
-  const [left = [], right = []] = sides ?? [];
-  return left.includes(member) ? right : right.includes(member) ? left : [];
-}
 
 /** The schema of a signed room config in a room with these activities. */
 export const signedRoomConfigSchemaOf = (activities: readonly Activity[]) =>

@@ -6,7 +6,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import { ClockHolds } from '#runtime/desk/clock-holds.ts';
 import type { RoomSession } from '../session.ts';
-import { reportIntervalMs } from '../status-reports.ts';
+import { reportIntervalMs } from '#runtime/reports/machine.ts';
 import type { DeskMessageOf } from '#runtime/reports/desk-deeds.ts';
 import { throttled } from './throttle.ts';
 

@@ -31,7 +31,7 @@ import { Facilitator } from '../config/facilitator.ts';
 import { codeToPrefetchOf } from '../config/room-config.ts';
 import { roomCodeOf, type Rendezvous } from './rendezvous.ts';
 import { openConnectedMember } from '../connected-member.ts';
-import type { TabLagReport } from '../messages.ts';
+import type { TabLagReport } from '#runtime/reports/machine.ts';
 import type { Seat } from '../seats/seats.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionOptions } from '../session-options.ts';

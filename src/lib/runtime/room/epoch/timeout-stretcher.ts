@@ -7,7 +7,7 @@ import { delayMsMax, profiles, stretchFor } from '#protocols/shared/contract/tim
 import { meshLimits } from '#runtime/mesh/limits.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import { periodicCheckSlackMs } from '#runtime/platform/clock.ts';
-import type { DelayReport, TabLagReport } from '../messages.ts';
+import type { DelayReport, TabLagReport } from '#runtime/reports/machine.ts';
 import type { RoomSession } from '../session.ts';
 import type { EpochRun } from './epoch-run.ts';
 

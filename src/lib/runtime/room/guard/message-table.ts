@@ -17,11 +17,11 @@ import { meshLimits } from '#runtime/mesh/limits.ts';
 import { typeTagOf, type Activity, type MessageSchema } from '../activity.ts';
 import {
   roomConfigMessageSchemaOf,
-  machineReportSchema,
   roomMessageSchema,
   storeReportSchema,
   type RoomMessage,
 } from '../messages.ts';
+import { machineReportSchema } from '#runtime/reports/machine.ts';
 import { relayAskBytesMax } from '../relays/relay-ask.ts';
 import { progressReportSchema } from '../traces/progress.ts';
 import { allowedSenders, type MessageRule } from './message-rule.ts';

@@ -7,7 +7,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { LinkStatus, MeshTransport, FrameSection } from '#runtime/mesh/transport.ts';
-import type { MachineReport } from '../messages.ts';
+import type { MachineReport } from '#runtime/reports/machine.ts';
 import { RoomMessenger, type MessengerOptions } from './messenger.ts';
 import { relayTreeOf } from './relay-tree.ts';
 import { periodicCheckSlackMs } from '#runtime/platform/clock.ts';

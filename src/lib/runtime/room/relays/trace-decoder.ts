@@ -5,7 +5,8 @@ import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
 import { decodeForCluster, type DecodeResult } from '#runtime/host/wire/wire.ts';
 import type { EpochConfig } from '#runtime/tab/worker-messages.ts';
 import { epochMessageSchemasOf, type TraceMessageType } from '../guard/message-table.ts';
-import type { MachineReport, StoreReport } from '../messages.ts';
+import type { StoreReport } from '../messages.ts';
+import type { MachineReport } from '#runtime/reports/machine.ts';
 import type { ProgressReport } from '../traces/progress.ts';
 
 export type TraceMessage = TraceBatch<unknown> | ProgressReport | MachineReport | StoreReport;

@@ -16,7 +16,7 @@ import type { RoomConfigUpdate } from '../config/config-store.ts';
 import type { EpochRun } from '../epoch/epoch-run.ts';
 import type { RoomSession } from '../session.ts';
 import type { SessionEvent } from '../session-events.ts';
-import { reportIntervalMs } from '../status-reports.ts';
+import { reportIntervalMs } from '#runtime/reports/machine.ts';
 import { type ActiveMessage, IdleTracker } from './idle-tracker.ts';
 import { ShortRest } from './short-rest.ts';
 import { turnMsOf, writersOfTurn } from './turns.ts';

@@ -1,7 +1,7 @@
 /** Computes the sides of a network partition, and helps the facilitator to choose them. */
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import type { Terms } from '#protocols/shared/contract/display/terms.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import { faultyLinksOf } from './link-faults.ts';
 import {
   isLeading,

@@ -1,6 +1,6 @@
 /** The words for a slow seat. */
 import { type SeatSlowness, slowTabLagMsMin } from '#runtime/cluster/slowness.ts';
-import type { TabLagReport } from '#runtime/room/messages.ts';
+import type { TabLagReport } from '#runtime/reports/machine.ts';
 import { formatDuration, formatLatency } from '#ui/base/kit/text/durations.ts';
 
 /** Formats a duration with one decimal: `4.2 s`. */

@@ -6,7 +6,7 @@ import type { ServedReadMode } from '#protocols/shared/contract/service/client.t
 import { switchesForSeats } from '#protocols/shared/contract/switches.ts';
 import { localPaceOf, type PaceChoice, type RoomPace } from '#protocols/shared/contract/timing.ts';
 import { type RoomProtocolName, defaultProtocol, protocolNamed } from '#protocols/registry.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import { isRunKept } from '#runtime/room/recording/recording-order.ts';
 import type { EpochRun } from '#runtime/room/epoch/epoch-run.ts';
 import type { WritingBlocker, WritingState } from '#runtime/room/writing/room-writer.ts';

@@ -5,7 +5,7 @@ import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { keepsPace } from '#runtime/room/epoch/automatic-pace.ts';
 import type { Bots } from '#runtime/room/seats/bots.ts';
-import { botsMax } from '#runtime/room/config/room-config.ts';
+import { botsMax } from '#runtime/membership/room-size.ts';
 import type { Membership } from '#runtime/membership/membership.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+  import type { PartitionSides } from '#runtime/membership/partition.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';
   import { suggestedPartition } from '#ui/cluster/model/partition.ts';

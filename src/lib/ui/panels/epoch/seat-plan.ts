@@ -2,7 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
 import { protocolNamed, seatsForOneFault, type RoomProtocolName } from '#protocols/registry.ts';
-import { botsMax } from '#runtime/room/config/room-config.ts';
+import { botsMax } from '#runtime/membership/room-size.ts';
 
 /** By default, guests from the hall fill the cluster up to this many seats. */
 const seatsBesideHall = 5;

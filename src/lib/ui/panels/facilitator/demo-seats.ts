@@ -5,7 +5,7 @@
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { botsMax } from '#runtime/room/config/room-config.ts';
+import { botsMax } from '#runtime/membership/room-size.ts';
 import type { Genesis } from '#runtime/membership/genesis.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { plannedRules, plannedVoters } from './seating-actions.ts';

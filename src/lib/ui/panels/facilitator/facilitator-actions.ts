@@ -5,7 +5,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { RoomPace } from '#protocols/shared/contract/timing.ts';
 import type { ProtocolName, RoomProtocolName } from '#protocols/registry.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { seatTransferRequest, type SeatTransfer } from '#ui/panels/bots/bot-seats.ts';
 import { hallStatusOf } from '#ui/cluster/status/hall-status.ts';

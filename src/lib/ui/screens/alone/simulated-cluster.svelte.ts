@@ -16,7 +16,7 @@ import {
   createEventLoopYielder,
   Stopwatch,
 } from '#runtime/budget/time-budget.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import { otherEndWarning } from '#runtime/simulator/scripts/end-digest.ts';
 import type { ScriptView } from '#runtime/simulator/scripts/script-check.ts';
 import type { StoreView } from '#ui/cluster/model/stage-picture.ts';

@@ -3,7 +3,7 @@ import { clientId, type ClientId, type MemberId } from '#protocols/shared/contra
 import type { RecordedEvent } from '#runtime/chronicle/record-format.ts';
 import { toLogCommand } from '#runtime/controls/actions.ts';
 import type { ReportedOperation } from '#runtime/reports/operations.ts';
-import type { OperationsEvent } from '#runtime/room/session-events.ts';
+import type { OperationsEvent } from '#runtime/reports/operations.ts';
 
 export class OwnCommands {
   #client: { readonly from: MemberId; readonly epoch: number; readonly client: ClientId } | null =

@@ -7,7 +7,7 @@ import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
 import { eventSchemaOf } from '#runtime/chronicle/record-format.ts';
-import type { ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
+import type { ProvedFork } from '#runtime/forks/proofs.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { leftOut, type Anonymizer } from '#runtime/room/recording/anonymizer.ts';
 import { schemaLiteralsOf } from '#ui/cluster/model/untrusted/schema-walk.ts';

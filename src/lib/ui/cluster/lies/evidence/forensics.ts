@@ -6,7 +6,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed } from '#protocols/registry.ts';
 import { descriptionText } from '#runtime/tab/message-description.ts';
 import type { LieReportMessage, NumberedLie, OwnLieReport } from '#runtime/tab/worker-messages.ts';
-import type { FaultDeclaration } from '#runtime/room/messages.ts';
+import type { FaultDeclaration } from '#runtime/reports/fault-declaration.ts';
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
 import type { ProposalReports } from '#ui/cluster/model/events/proposal-index.ts';
@@ -18,7 +18,7 @@ import {
 } from '#ui/cluster/model/events/evidence-views.ts';
 import { type Behaviour, ownLieId } from '#protocols/shared/checking/behaviour.ts';
 import { deskLieId } from '#protocols/shared/checking/desk-act.ts';
-import { isDeclaredFaulty, liarsTolerated } from '#runtime/membership/tolerance.ts';
+import { isDeclaredFaulty, liarsTolerated } from '#runtime/forks/tolerance.ts';
 import { partitionSideWith } from '#ui/cluster/model/partition.ts';
 import { isLeading, isVotingNow, isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
 import {

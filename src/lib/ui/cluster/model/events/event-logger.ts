@@ -7,7 +7,7 @@ import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import type { LinkFault } from '#runtime/controls/link-fault.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
-import { otherPartitionSide, type PartitionSides } from '#runtime/room/config/room-config.ts';
+import { otherPartitionSide, type PartitionSides } from '#runtime/membership/partition.ts';
 import type { Genesis } from '#runtime/membership/genesis.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { ConsistentCut } from '#runtime/cluster/causal-order.ts';

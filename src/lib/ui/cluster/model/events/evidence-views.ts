@@ -12,10 +12,10 @@ import {
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import type { ProvedFork, ForkSide } from '#runtime/room/accountability/evidence-archive.ts';
+import type { ProvedFork, ForkSide } from '#runtime/forks/proofs.ts';
 import { formatMessage } from '#runtime/tab/message-description.ts';
 import type { Genesis } from '#runtime/membership/genesis.ts';
-import type { FaultDeclaration } from '#runtime/room/messages.ts';
+import type { FaultDeclaration } from '#runtime/reports/fault-declaration.ts';
 import {
   describeEquivocation,
   type LieVersion,

@@ -19,11 +19,12 @@ import type {
   StatementSubject,
 } from '#protocols/shared/kit/evidence/evidence.ts';
 import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import { decidingVotesOf, type ProvedFork } from '#runtime/room/accountability/evidence-archive.ts';
+import { decidingVotesOf } from '#runtime/room/accountability/evidence-archive.ts';
+import type { ProvedFork } from '#runtime/forks/proofs.ts';
 import { isCorroborated, trustedClaimSource } from '#runtime/membership/corroboration.ts';
 import type { EventSources } from './event-sources.ts';
 import type { KeyValueStorage } from '#runtime/platform/platform.ts';
-import type { ProvedProposal } from '#runtime/room/accountability/proved-contents.ts';
+import type { ProvedProposal } from '#runtime/forks/proofs.ts';
 import { shortDigest } from '#protocols/shared/kit/encoding/digest.ts';
 
 interface Report {

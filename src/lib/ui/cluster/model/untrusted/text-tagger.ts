@@ -16,7 +16,8 @@ import type {
   ModeratedTextKind,
   WriterIndex,
 } from '#runtime/room/moderation/writer-index.ts';
-import type { OperationsEvent, SessionEvent } from '#runtime/room/session-events.ts';
+import type { SessionEvent } from '#runtime/room/session-events.ts';
+import type { OperationsEvent } from '#runtime/reports/operations.ts';
 import { markVerbatim } from './mark-verbatim.ts';
 import { isProtocolWord } from './protocol-words.ts';
 import { mapUntrustedText } from './schema-walk.ts';

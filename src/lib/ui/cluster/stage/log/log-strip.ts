@@ -12,7 +12,7 @@ import {
 import { isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import { sanitizeInline, joinNames } from '#protocols/shared/contract/display/words.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import { isCorroborated } from '#runtime/membership/corroboration.ts';
 import type { DisputedEntry } from '#ui/cluster/headline/dispute.ts';
 import { batchText, noCommandLabel } from '#ui/cluster/model/batch-text.ts';

@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
   import type { LinkFaultChange } from '#runtime/controls/link-fault.ts';
-  import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+  import type { PartitionSides } from '#runtime/membership/partition.ts';
   import { formatShortList } from '#ui/base/kit/text/names.ts';
   import Text from '#ui/base/translation/Text.svelte';
   import { describeCutLinks, faultyLinksOf } from '#ui/cluster/model/link-faults.ts';

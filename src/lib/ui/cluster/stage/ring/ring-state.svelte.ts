@@ -1,7 +1,7 @@
 /** The state derived from a ring's seats and size. Each part is recomputed only when its inputs change. */
 import { untrack } from 'svelte';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import { distinctInitialsOf } from '#ui/base/kit/text/names.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 import type { DrawnLie } from '#ui/cluster/lies/told/drawn-lie.ts';

@@ -2,7 +2,7 @@
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { majority } from '#protocols/shared/contract/quorum.ts';
 import type { LinkFaultChange } from '#runtime/controls/link-fault.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import { mayVote } from '#ui/cluster/headline/reach.ts';
 import { faultyLinksOf } from '#ui/cluster/model/link-faults.ts';
 import { partitionSidesOf } from '#ui/cluster/model/partition.ts';

@@ -6,7 +6,7 @@ import type { Bit } from '#protocols/shared/contract/instances.ts';
 import type { OperatorRequest } from '#protocols/shared/contract/replica.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import type { AnyOutline } from '#protocols/registry.ts';
-import { otherPartitionSide, type PartitionSides } from '#runtime/room/config/room-config.ts';
+import { otherPartitionSide, type PartitionSides } from '#runtime/membership/partition.ts';
 import {
   faultlessDevice,
   toLogCommand,

@@ -4,7 +4,7 @@ import type { Ticks } from '#protocols/shared/contract/replica.ts';
 import { noReplicaSettings } from '#runtime/controls/actions.ts';
 import { isLinkCut } from '#runtime/controls/link-fault.ts';
 import { safeMessageSummary } from '#runtime/host/trace/message-summary.ts';
-import type { PartitionSides } from '#runtime/room/config/room-config.ts';
+import type { PartitionSides } from '#runtime/membership/partition.ts';
 import { epochTimingOf, type Genesis } from '#runtime/membership/genesis.ts';
 import { messagesInPacket } from '#runtime/simulator/packets.ts';
 import { drawnLieOf, withoutLiar } from '#ui/cluster/lies/told/drawn-lie.ts';

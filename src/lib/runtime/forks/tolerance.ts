@@ -1,9 +1,9 @@
 /** How many liars a cluster tolerates, and whether it has more. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
-import type { Genesis } from './genesis.ts';
-import type { Membership } from './membership.ts';
-import type { FaultDeclaration } from '#runtime/room/messages.ts';
+import type { Genesis } from '#runtime/membership/genesis.ts';
+import type { Membership } from '#runtime/membership/membership.ts';
+import type { FaultDeclaration } from '#runtime/reports/fault-declaration.ts';
 
 /** The number of liars that a cluster of this size tolerates: the matching replies that a client needs, minus 1. */
 export function liarsTolerated(

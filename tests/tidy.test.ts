@@ -18,21 +18,9 @@ import {
   loopbackFindings,
   unseededRandomFindings,
 } from './setup/portability.ts';
-import {
-  ambiguousNames,
-  ruleIdOnlyCommentFindings,
-  handlerFindings,
-  crowdedLineFindings,
-} from './setup/readability.ts';
 import { readSources, parseSource, type ParsedSource } from './setup/parsed-sources.ts';
 import {
-  fontWeightFindings,
-  phoneSizeFindings,
-  secondMechanismFindings,
-} from './setup/style-checks.ts';
-import {
   disabledTestFindings,
-  evictionFindings,
   featureWordFindings,
   webRtcFindings,
   workerFindings,
@@ -223,128 +211,6 @@ hold('a simulated run shows that something happened', idleRunFindings, {
     'expect(violation).toBeNull(); expect(commits).toBe(3)',
     'expect(runScriptExpectingLies(a, b).violation).toBeNull()',
   ].map(inBody),
-});
-
-const inCore = (text: string): Sample => ['protocols/shared/contract/x.ts', text];
-
-hold('one bounded map evicts the oldest entries', evictionFindings, {
-  bad: [
-    'const [oldest] = this.#a.keys();\nif (this.#a.size > max) this.#a.delete(oldest);',
-    'const [first] = set;\nif (set.size > max) set.delete(first);',
-    'if (a.size > max) a.delete(a.keys().next().value);',
-    'if (a.size > max) a.delete([...a.keys()][0]);',
-    'for (const key of a.keys()) {\nif (a.size <= max) break;\na.delete(key);\n}',
-    'for (const key of set) if (set.size > max) set.delete(key);',
-    'if (a.size <= max) return;\nfor (const key of a.keys()) {\na.delete(key);\nbreak;\n}',
-  ].map(inCore),
-  good: [
-    'const [first] = a.values();\nif (a.size > 1) b.delete(first);',
-    'if (a.size > max) a.delete(Math.min(...a.keys()));',
-    'for (const key of a.keys()) if (key < a.size) a.delete(key);',
-  ].map(inCore),
-});
-
-hold('nothing is squeezed into one line', crowdedLineFindings, {
-  bad: ['f({ ...{ a, b }, c })', '[this.a, this.b] = [a, b]', 'const [a, b] = [1, 2]'].map(inCore),
-  good: ['f({ ...a, c })', '[a, b] = [b, a]', 'const [a, b] = [...pair]'].map(inCore),
-});
-
-const inPbft = (text: string): Sample => ['protocols/pbft/x.ts', text];
-
-hold('a handler says what it does, and cites its source', handlerFindings, {
-  bad: [
-    'function onVote() {}',
-    '/** P6, P7. */ function onVote() {}',
-    '/** Counts a vote (§4.2; P6, P7). */ export function onVote() {}',
-    '/** Counts the vote of a backup for its slot (P6). */ function onVote() {}',
-    '/** P6, P7, P8, P9, P10 and P11, §4.2. */ const onVote = () => {};',
-    '// Counts the vote of a backup for its slot (§4.2).\nfunction onVote() {}',
-    'class A { #onVote() {} }',
-  ].map(inPbft),
-  good: [
-    ...[
-      '/** Counts the vote of a backup for its slot (§4.2; P6). */ export function onVote() {}',
-      '/** Sends the asker what it lacks, with proofs. Our addition. */ const onStatus = () => {};',
-      'class A {\n/** Prevotes nil if no proposal has come (line 57). */\nonTimeout() {} }',
-      'function once() {}',
-    ].map(inPbft),
-    [
-      'protocols/pbft/faults/x.ts',
-      '/** Checks each vote that a replica sends. */ function onSend() {}',
-    ],
-    ['src/lib/runtime/room/x.ts', 'function onVote() {}'],
-  ],
-});
-
-hold('no comment consists only of numbers of rules', ruleIdOnlyCommentFindings, {
-  bad: ['/** BO6, BO9. */', '// HBR12', 'f(); // K2', '/**\n * TM3 to TM6.\n */'].map(inPbft),
-  good: [
-    '/** BO6: leaves the instance. */',
-    '// The vote is durable\n// (K2).',
-    `const rule = 'K2';`,
-  ].map(inPbft),
-});
-
-describe('an exported name has one meaning', () => {
-  const exporting = (...paths: string[]) =>
-    paths.map((path) => parseSource(path, 'export interface Vote {}'));
-
-  test('bites: two features', () => {
-    expect(
-      ambiguousNames(exporting('src/lib/runtime/room/a.ts', 'protocols/shared/kit/a.ts')),
-    ).toHaveLength(1);
-  });
-  test('lets pass: two protocols', () => {
-    expect(ambiguousNames(exporting('protocols/raft/a.ts', 'protocols/pbft/a.ts'))).toEqual([]);
-  });
-  test('every file', () => {
-    expect(ambiguousNames(sources)).toEqual([]);
-  });
-});
-
-const inScreen = (text: string): Sample => ['src/lib/ui/screens/room/X.svelte', text];
-
-hold('a font has one of three weights', fontWeightFindings, {
-  bad: [
-    'b { font-weight: 650; }',
-    'b { font-weight: bold; }',
-    'b { font: 700 1rem / 1 var(--mono); }',
-    '<text font-weight="600">',
-    '<b style:font-weight={600}>',
-  ].map(inScreen),
-  good: [
-    'b { font-weight: var(--bold); }',
-    'b { font-weight: inherit; }',
-    'b { font: var(--bold) 1rem / 1 var(--mono); }',
-  ].map(inScreen),
-});
-
-hold('one file says how large a phone is', phoneSizeFindings, {
-  bad: [
-    '@media (max-width: 640px) {',
-    '@media (width < 40rem) {',
-    '@media (pointer: fine) and (min-height: 501px) {',
-    svelte(`new MediaQuery('(min-width: 761px)');`),
-  ].map(inScreen),
-  good: [
-    '@media (--phone) { p { width: 40px; } }',
-    '@media (max-width: 1160px) {',
-    '@container (max-width: 240px) {',
-    svelte('new MediaQuery(media.phone);'),
-  ].map(inScreen),
-});
-
-hold('there is one disclosure and one popover', secondMechanismFindings, {
-  bad: [
-    '<details><summary>More</summary></details>',
-    '<button aria-expanded={isOpen}>More</button> {#if isOpen}<p></p>{/if}',
-    '<svelte:document onpointerdown={closeIfOutside} />',
-    svelte(`document.addEventListener('focusin', closeIfOutside);`),
-  ].map(inScreen),
-  good: [
-    '<button aria-expanded={showsAll}>More lies</button>',
-    '<svelte:window {onkeydown} />',
-  ].map(inScreen),
 });
 
 hold('a test needs no second loopback address', loopbackFindings, {

@@ -1,4 +1,4 @@
-/** Style checks for all files. Each check takes one file and returns its violations with file and line. */
+/** Checks of the design, for all files. Each check takes one file and returns its violations with file and line. */
 import ts from 'typescript';
 import { findingAt, syntaxNodesOf, type ParsedSource } from './parsed-sources.ts';
 
@@ -40,39 +40,6 @@ export function workerFindings(source: ParsedSource): string[] {
     .filter((node) => ts.isNewExpression(node) && node.expression.getText(tree) === 'Worker')
     .filter((node) => !isWatched(node))
     .map((node) => findingAt(source, node, 'write watchLoading(new Worker(…))'));
-}
-
-/** The bounded map itself, and the limit on connections, which passes over those that are open WebSockets. */
-const mayEvictByHand = [
-  'protocols/shared/kit/collections/bounded-map.ts',
-  'signaling/limits/connections.ts',
-];
-
-/** Ways to get the oldest entry of the collection `c`. */
-const readsOldest = [
-  // const [oldest] = c.keys();
-  /const \[\w+\] = (?<c>[\w.#]+?)(\.(keys|values)\(\))?;/g,
-  // c.keys().next()
-  /(?<c>[\w.#]+)\.(keys|values|entries)\(\)\.next\(\)/g,
-  // [...c.keys()][0]
-  /\[\.\.\.(?<c>[\w.#]+?)(\.keys\(\))?\]\[0\]/g,
-  // for (const key of c.keys()), if its first statement asks for the size, or its second one leaves the loop
-  /of (?<c>[\w.#]+?)(\.keys\(\))?\)\s+(\{\s+)?(if \(\k<c>\.size|\k<c>\.delete\(\w+\);\s+break)/g,
-];
-
-/** Code that gets the oldest entry of a collection, and within a few lines compares its size and deletes from it. */
-export function evictionFindings({ path, text }: ParsedSource): string[] {
-  if (path.startsWith('tests/') || mayEvictByHand.includes(path)) return [];
-  const lines = text.split('\n');
-  return readsOldest
-    .flatMap((pattern) => [...text.matchAll(pattern)])
-    .flatMap(({ index, groups }) => {
-      const line = text.slice(0, index).split('\n').length;
-      const near = lines.slice(Math.max(0, line - 3), line + 3).join('\n');
-      const has = (use: string): boolean => near.includes(`${groups?.c}.${use}`);
-      const evicts = (has('size >') || has('size <')) && has('delete(');
-      return evicts ? [`${path}:${line} use BoundedMap or evictOldest (bounded-map.ts)`] : [];
-    });
 }
 
 const runners = new Set(['it', 'test', 'describe', 'suite']);

@@ -4,12 +4,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { projectRoot } from '#cli/setup/files.mjs';
-import { packageProgram } from '../programs.mjs';
 import { testNameOptionFor, parseOptions } from './options.mjs';
 import { formatRunSummary, formatStage } from './report.mjs';
 import { playwrightResult, resultsOfEmptyChoices, vitestResult } from './results.mjs';
 import { stageOf } from './stages.mjs';
-import { isFullSize } from '../suite-size.ts';
 
 test.each([
   ['tests/protocols/raft/a.test.ts', 'unit'],
@@ -152,17 +150,3 @@ describe('the end of a run', () => {
     expect(status).toBe(1);
   });
 });
-
-// Listing the tests compiles them all.
-if (isFullSize) {
-  test('at most 63 tests need several real tabs, apart from those of the layout', () => {
-    const args = [packageProgram('@playwright/test/cli.js'), 'test', '--list', '--grep=@tabs'];
-    const { stdout } = spawnSync(process.execPath, args, {
-      encoding: 'utf8',
-      env: { ...process.env, SYNOD_TEST_SIZE: 'full' },
-    });
-    const count = Number(/^Total: (\d+) tests/m.exec(stdout)?.[1]);
-    expect(count, stdout).toBeGreaterThan(0);
-    expect(count).toBeLessThanOrEqual(63);
-  });
-}

@@ -44,17 +44,20 @@ export function integerOption<Flags extends string>(flags: Flags, help: string, 
   return option.argParser((value) => parseIntegerOption(`--${option.name()}`, value, ...bounds));
 }
 
+/** The items of a list. PowerShell hands `4,7` on as "4 7", so spaces separate them as commas do. */
+const itemsOf = (list: string): string[] => list.trim().split(/[\s,]+/);
+
 /** An option that takes a comma-separated list of integers. */
 export function integersOption<Flags extends string>(flags: Flags, help: string, bounds: Bounds) {
   const option = new Option(flags, help);
   return option.argParser((list) =>
-    list.split(',').map((value) => parseIntegerOption(`--${option.name()}`, value, ...bounds)),
+    itemsOf(list).map((value) => parseIntegerOption(`--${option.name()}`, value, ...bounds)),
   );
 }
 
 /** An option that takes a comma-separated list of names. */
 export const listOption = <Flags extends string>(flags: Flags, help: string) =>
-  new Option(flags, help).argParser((list) => list.split(','));
+  new Option(flags, help).argParser(itemsOf);
 
 function seedRange(value: string): SeedRange {
   const [, first = '', last = first] = /^(\d{1,15})(?:\.\.(\d{1,15}))?$/.exec(value) ?? [];

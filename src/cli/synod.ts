@@ -1,4 +1,4 @@
-/** The entry of `npm run synod`, and of the executable's subcommands other than `start`. */
+/** The command line: all subcommands of `synod` other than `start`. */
 import { runCommandLine } from './program.ts';
 import { synodProgram } from './subcommands/index.ts';
 

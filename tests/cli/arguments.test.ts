@@ -27,6 +27,19 @@ test('switches are those of the protocol, by name', async () => {
 
 test('sizes are a list; seeds are a range or one number', async () => {
   expect((await parseSimulateArgs(['--nodes', '3,4,7'])).plan.nodes).toEqual([3, 4, 7]);
+});
+
+test('a list may have spaces, as PowerShell hands it on', async () => {
+  const options = (list) => [
+    '--protocol=pbft',
+    '--nodes',
+    list('4,7'),
+    '--tactics',
+    list('hoard,desk'),
+  ];
+  expect(await parseSimulateArgs(options((list) => list.replace(',', ' ')))).toEqual(
+    await parseSimulateArgs(options((list) => list)),
+  );
   expect((await parseSimulateArgs(['--seeds', '5..9'])).plan.seeds).toEqual([5, 9]);
   expect((await parseSimulateArgs(['--seeds', '24'])).plan.seeds).toEqual([24, 24]);
 });

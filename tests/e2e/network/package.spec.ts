@@ -117,7 +117,7 @@ for (const [source, install, tag] of [
       }
       expect(existsSync(join(installed, 'build/licences.txt'))).toBe(true);
 
-      const executable = join(installed, 'dist/synod.js');
+      const executable = join(installed, 'src/cli/package/launcher.mjs');
       const server = spawn(process.execPath, [executable, 'start', '--port=0', '--log=json'], {
         cwd: folder,
         stdio: ['ignore', 'pipe', 'inherit'],

@@ -118,7 +118,7 @@ export function parseOptions(args) {
     installsAll: values.all,
     size,
     seed: values.seed === undefined ? defaultSeed : seedFrom(values.seed),
-    stages: values.only?.split(',').map(stageNamed) ?? defaultStagesFor(size, paths),
+    stages: values.only?.split(/[\s,]+/).map(stageNamed) ?? defaultStagesFor(size, paths),
     paths,
     name: values.name,
     project: values.project,

@@ -5,7 +5,7 @@ import { jepsenLinesOf } from '#runtime/cluster/judged-history.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { readRunHeader } from '#runtime/replay/read-run.ts';
 import { replaySavedRun } from '#runtime/replay/replay.ts';
-import { hasRecord } from '#runtime/room/recording/saved-run-format.ts';
+import { hasChronicle } from '#runtime/room/recording/saved-run-format.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { chaptersOf, formatChapterLength, formatRunTime } from '#ui/cluster/timeline/chapters.ts';
 import { historiesOf } from '#ui/cluster/timeline/timeline-check.ts';
@@ -29,7 +29,7 @@ export async function describeRun(
   } catch (error) {
     const { message } = error as Error;
     if (historyFile !== undefined) throw new BadArgumentsError(message);
-    // The recordings have their own verdict, also if the record is damaged.
+    // The recordings have their own verdict, also if the chronicle is damaged.
     return [`No chapters. ${message}`];
   }
   const wording = wordingOf(timeline.recorder);
@@ -52,11 +52,11 @@ export async function describeRun(
 }
 
 async function timelineIn(file: Bytes, skipped: readonly MemberId[]): Promise<Timeline> {
-  const isOld = !hasRecord(readRunHeader(file));
+  const isOld = !hasChronicle(readRunHeader(file));
   const replayed = isOld ? await replaySavedRun(file, createEventLoopYielder(), { skipped }) : null;
   if (replayed && !replayed.ok) throw new Error(replayed.error);
   const onProgress = (share: number): void => showPercent('Reading', share);
   const { timeline } = await playSavedRun(file, replayed, onProgress, 'timeline');
-  if (!timeline) throw new Error('The file has no record.');
+  if (!timeline) throw new Error('The file has no chronicle.');
   return timelineOf(timeline, Infinity);
 }

@@ -86,7 +86,7 @@ describe.each(savedForms)('in %s', (_, save) => {
     for (const content of [save(run), gzipSync(save(run)), save(workshop)])
       expect(await linesOfRun(content)).toEqual(runLines);
     const opened = await RunFile.open(new Blob([save(run)]), new AbortController().signal);
-    expect(opened.hasRecord).toBe(true);
+    expect(opened.hasChronicle).toBe(true);
   });
 
   test('a chunk may end after any byte', () => {

@@ -180,7 +180,7 @@ describe('the rooms of 0.7.0', () => {
       expect(JSON.stringify(sessionOf(ana).run.genesis)).not.toContain('"name"');
     }));
 
-  test('a moderated room keeps its orders and its record, and its stopped clocks run again', () =>
+  test('a moderated room keeps its orders and its chronicle, and its stopped clocks run again', () =>
     anHourLater(async (room) => {
       const path = '0.7.0/pbft-seats.json';
       const { store, convictions, names, clockStops, clockStarts } = expectedOf(path);

@@ -37,6 +37,7 @@ const layers = [
   ['src/lib/runtime/cluster/'],
   ['src/lib/runtime/room/'],
   ['src/lib/runtime/chronicle/'],
+  ['src/lib/runtime/saved-run/'],
   ['src/lib/runtime/groups/'],
   ['src/lib/runtime/connection/'],
   ['src/lib/runtime/replay/'],

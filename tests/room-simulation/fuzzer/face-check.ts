@@ -1,7 +1,7 @@
 /** Compares the faces on each screen with the cores in their workers. */
 import { facesOf, describeFace, type Face } from '#ui/cluster/model/faces.ts';
 import { hasNoNews, isSeatAlive } from '#runtime/cluster/seat-view.ts';
-import { hiddenTextPlaceholder } from '#ui/cluster/model/untrusted/text-filter.ts';
+import { hiddenTextPlaceholder } from '#runtime/room/moderation/text-tags.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { lunchKey } from '#protocols/shared/contract/service/lunch.ts';
 import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';

@@ -6,7 +6,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import { isSampleText } from '#runtime/controls/sample-commands.ts';
 import { hallWriteLimits } from '#runtime/hall/write-queue.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
-import { hiddenTextPlaceholder } from '#ui/cluster/model/untrusted/text-filter.ts';
+import { hiddenTextPlaceholder } from '#runtime/room/moderation/text-tags.ts';
 import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
 import { commandLineOf, sendPut, RoomFailure, type SimulatedRoom } from '../simulated-room.ts';

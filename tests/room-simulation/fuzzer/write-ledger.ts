@@ -4,7 +4,7 @@ import { detailOf } from '#protocols/pbft/summary.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import { clusterIdOf, genesisDigest, type Genesis } from '#runtime/membership/genesis.ts';
 import type { InspectedReplica } from '#runtime/tab/replica/replica-process.ts';
-import { hiddenTextPlaceholder } from '#ui/cluster/model/untrusted/text-filter.ts';
+import { hiddenTextPlaceholder } from '#runtime/room/moderation/text-tags.ts';
 import type { Person } from '../person.ts';
 import { putOfLine, RoomFailure, type Put, type SimulatedRoom } from '../simulated-room.ts';
 import type { AcknowledgedPut } from '../world/device.ts';

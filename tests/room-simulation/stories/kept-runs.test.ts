@@ -253,8 +253,8 @@ test('a group follows the stop, and a later deletion also covers the groups that
       const { id } = sessionOf(guest);
       const keptBy = async () => {
         const { stores } = await resultOf(room, dumpDisk(platformOf(guest).indexedDB(), id));
-        const records = stores.identity.filter(([, value]) => value?.parts);
-        return [records.length > 0, (await storedPiecesOf(room, guest, id)).length > 0];
+        const pieces = stores.identity.filter(([, value]) => value?.parts);
+        return [pieces.length > 0, (await storedPiecesOf(room, guest, id)).length > 0];
       };
       void room.facilitatorActions.record(false);
       await room.pass(16_000);

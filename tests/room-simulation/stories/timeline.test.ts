@@ -1,4 +1,4 @@
-/** *What happened* in a room: the operations of all clients reach every screen, and its record. */
+/** *What happened* in a room: the operations of all clients reach every screen, and its chronicle. */
 import { describe, expect, test, vi } from 'vitest';
 import { chaptersOf } from '#ui/cluster/timeline/chapters.ts';
 import { describeOperation } from '#ui/cluster/timeline/operation-text.ts';
@@ -299,7 +299,7 @@ describe('a guest’s word', () => {
       expect(saved).not.toContain(`"type":"operations","from":"${id}"`);
     }));
 
-  test('[T5] within the rate does not push the run out of the record', () =>
+  test('[T5] within the rate does not push the run out of the chronicle', () =>
     inRoom(async (room, [ana, ben, cleo]) => {
       for (let number = 0; number < 400; number++) {
         const operations = [forgedRead(cleo, 'x'.repeat(16_000), number)];

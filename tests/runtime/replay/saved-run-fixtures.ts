@@ -20,7 +20,7 @@ import { gzip } from '#runtime/platform/gzip.ts';
 export const testCodeVersion = '0123456789abcdef';
 export const testSavedRunHeader: SavedRunHeader = {
   type: 'run',
-  // The last format without a record.
+  // The last format without a chronicle.
   version: 4,
   room: 'K7PQ2X',
   savedAt: 0,

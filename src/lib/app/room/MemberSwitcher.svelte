@@ -1,6 +1,6 @@
 <script lang="ts">
   import SegmentedControl from '#ui/base/kit/controls/SegmentedControl.svelte';
-  import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+  import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
   import InspectorSection from '#ui/panels/inspector/InspectorSection.svelte';
   import type { TabScreens } from './tab-screens.svelte.ts';
 

@@ -157,7 +157,7 @@
     saveTranscript: () => saveTranscript(screen),
     findStep: createStepFinder(screen.session),
     giveSample: (seats) => screen.session.files.giveSample(seats),
-    // A bot's screen has not seen the run from its start, so the record is the person's.
+    // A bot's screen has not seen the run from its start, so the chronicle is the person's.
     saveRun: (options) =>
       saveRun({ session: screen.session, cluster: (screens.own ?? screen).cluster }, options),
     leave: () => onLeave(),

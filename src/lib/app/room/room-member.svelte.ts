@@ -2,7 +2,7 @@
  * One member in one room: all that must run although nobody looks at it. A person always has a screen too. A bot has
  * one only while somebody looks at that screen or at the bot's card, and without one it gets no traces of the others.
  */
-import { deleteRecordsWhenOrdered } from '#runtime/chronicle/cluster-record.ts';
+import { deleteChroniclesWhenOrdered } from '#runtime/chronicle/chronicle.ts';
 import { ReplicaReach } from '#app/tabs/replica-reach.ts';
 import { LessonsLoader } from '#features/workshop/in-room/lessons-loader.svelte.ts';
 import type { TimerHandle } from '#runtime/platform/clock.ts';
@@ -62,7 +62,7 @@ export class RoomMember {
     this.handle = handle;
     this.session = session;
     this.tab = tab;
-    this.#stopDeleting = deleteRecordsWhenOrdered(handle);
+    this.#stopDeleting = deleteChroniclesWhenOrdered(handle);
     this.seatChoice = new SeatChoice(handle);
     this.facilitatorActions = facilitatorActionsOf(handle, (text) => this.screen?.setProblem(text));
     this.reach = new ReplicaReach({

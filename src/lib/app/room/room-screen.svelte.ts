@@ -53,7 +53,7 @@ import { SuggestionTracker } from '#ui/screens/room/suggestions/suggestion-track
 import { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import { withModeratedPrints } from '#ui/cluster/model/prints.ts';
 import type { RoomMoment, RoomView } from '#ui/screens/room/room-view.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 import {
   createTextFilter,
   type UntrustedTextFilter,
@@ -178,7 +178,7 @@ export class RoomScreen {
     for (const stop of this.#stop) stop();
     this.reach.desks.watch(null);
     this.redraw.close();
-    this.cluster.record.close();
+    this.cluster.chronicle.close();
     this.seater.close();
     this.#slowWrite.end();
     this.timeTravel.close();
@@ -430,7 +430,7 @@ export class RoomScreen {
       ...picture,
       ...stage,
       events: eventLog.lines,
-      hasEarlierRecord: this.cluster.record.hasEarlierPieces,
+      hasEarlierChronicle: this.cluster.chronicle.hasEarlierPieces,
       isPastCoarse: Boolean(session.run?.membership.isLarge) && !this.#showsAllSteps,
       desk: shown && deskPanelViewInRoom(session, shown, seats),
       replica: replicaPanelViewInRoom(session, { header, seats, liar }),

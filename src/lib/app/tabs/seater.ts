@@ -12,7 +12,7 @@ import type { TimerHandle } from '#runtime/platform/clock.ts';
 import { firstFacilitatorOf } from '#runtime/room/entry/hall-hosting.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 import {
   isGuest,
   isSeatingPaused,

@@ -95,8 +95,8 @@ export const inputBudgets = {
     work: { ms: 3_000, msPerMebibyte: 20_000 },
   },
 
-  /** Limits on the record of a cluster's events, in a seat's database and in a file. */
-  record: {
+  /** Limits on the chronicle of a cluster's events, in a seat's database and in a file. */
+  chronicle: {
     /** A seat keeps this many compressed pieces, about 16 MiB. A new one replaces the oldest. */
     piecesMax: 256,
     pieceBytes: 65_536,
@@ -104,7 +104,7 @@ export const inputBudgets = {
     flushMs: 15_000,
     /** What one member's reports of operations may add to it, in characters: at once, and then in a second (T5). */
     operations: { burst: 2_000_000, perSecond: 4_000 },
-    /** The length of a file's record after decompression. */
+    /** The length of a file's chronicle after decompression. */
     charactersMax: 1_073_741_824,
     /** The length of one text in an event, such as a value of the store. */
     textCharactersMax: 1_048_576,
@@ -119,7 +119,7 @@ export const inputBudgets = {
     /** How long to wait for a tab that is linked: a base, plus time per received chunk. It must not block saving for ever. */
     downloadMs: 120_000,
     downloadMsPerChunk: 2_000,
-    /** How long to wait for the operations that the record still lacks. */
+    /** How long to wait for the operations that the chronicle still lacks. */
     operationsMsMax: 3_000,
     /** The total time for checking all received recordings. */
     checkingMsMax: 120_000,

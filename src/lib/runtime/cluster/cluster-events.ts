@@ -1,6 +1,6 @@
 /**
  * All that can happen to a cluster. A room, the simulator, a saved run and a group's reporter translate what they know
- * into these events, and `ClusterModel` derives the rest. A saved run stores them (record-format.ts), so a field may be
+ * into these events, and `ClusterModel` derives the rest. A saved run stores them (chronicle-format.ts), so a field may be
  * added, but never renamed or given another meaning.
  */
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
@@ -55,7 +55,7 @@ export interface EpochStart {
    * (corroboration.ts). With `null`, every report counts alone.
    */
   readonly self: MemberId | null;
-  /** Set if clients report their operations. Older records have only the observer's `sent` and `answer`. */
+  /** Set if clients report their operations. Older chronicles have only the observer's `sent` and `answer`. */
   readonly hasOperations?: true;
 }
 
@@ -79,7 +79,7 @@ export type ClusterEvent =
       readonly type: 'tab';
       readonly from: ReplicaId;
       readonly tab: SeatTab;
-      /** Lets the record name a seat that the tab has forgotten since. A file has it only in its first line. */
+      /** Lets the chronicle name a seat that the tab has forgotten since. A file has it only in its first line. */
       readonly name?: string;
     }
   | { readonly type: 'membership'; readonly configuration: ReplicaSummary['configuration'] }

@@ -9,7 +9,7 @@ export interface WorkDescription {
   readonly advice?: string;
 }
 
-/** A room's record, its recordings and its signed statements. */
+/** A room's chronicle, its recordings and its signed statements. */
 export const runWork: WorkDescription = {
   label: 'the run',
   advice: 'To keep the run, save it under “Recording” in the room’s menu.',

@@ -5,13 +5,13 @@
 import * as v from 'valibot';
 import type { AnyOutline } from '#protocols/registry.ts';
 
-interface RecordedEvent {
+interface ChronicleEntry {
   readonly type: string;
   readonly [key: string]: unknown;
 }
 
 /** Synod writes `type` first. */
-export const isReordered = (event: RecordedEvent): boolean => Object.keys(event)[0] !== 'type';
+export const isReordered = (event: ChronicleEntry): boolean => Object.keys(event)[0] !== 'type';
 
 /** A host passes what it receives through a schema, which sets the order of the keys. */
 function inOrderOf(schema: v.GenericSchema, value: unknown): unknown {
@@ -30,7 +30,7 @@ function withRequestsInOrder<T extends object>(value: T, { clientMessage }: AnyO
 }
 
 /** `event` with its messages and requests as the core got them. The order within a disk's records is lost. */
-export function withOriginalKeyOrder(event: RecordedEvent, protocol: AnyOutline): RecordedEvent {
+export function withOriginalKeyOrder(event: ChronicleEntry, protocol: AnyOutline): ChronicleEntry {
   if (!isReordered(event)) return event;
   const { message, answer } = event;
   if (message) return { ...event, message: inOrderOf(protocol.message, message) };

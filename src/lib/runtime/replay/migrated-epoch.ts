@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
-import type { RecordedEvent } from '#runtime/chronicle/record-format.ts';
+import type { ChronicleEntry } from '#runtime/chronicle/chronicle-format.ts';
 import { faultlessDevice, type DeviceSettings } from '#runtime/controls/actions.ts';
 import type { LogicalMoment } from '#runtime/host/trace/logical-clock.ts';
 import { eventsPerBatchMax, type WireTraceEvent } from '#runtime/host/trace/trace-wire.ts';
@@ -33,7 +33,7 @@ interface Seat {
   /** The member's newest incarnation so far, as the first replay has left it, and its second replay. */
   readonly recording: ReplayedIncarnation;
   readonly tracer: ReplayTracer;
-  /** How far the member's clock is ahead of the record's, in ms. */
+  /** How far the member's clock is ahead of the chronicle's, in ms. */
   aheadMs: number;
   /** The steps that are not reported yet. */
   steps: WireTraceEvent<unknown>[];
@@ -57,7 +57,7 @@ export class MigratedEpoch {
   readonly #missing = new Set<ReplicaId>();
   readonly #roster: Configuration;
   #configuration: Configuration;
-  #events: RecordedEvent[] = [];
+  #events: ChronicleEntry[] = [];
   #now: number;
   #order = 0;
   /** The seats with something to report, since when, and whether it is more than heartbeats. */
@@ -81,7 +81,7 @@ export class MigratedEpoch {
   }
 
   /** Takes the next step of `recording`, and returns the events that are complete. */
-  async step(recording: ReplayedIncarnation, at: number): Promise<RecordedEvent[]> {
+  async step(recording: ReplayedIncarnation, at: number): Promise<ChronicleEntry[]> {
     await this.#changeLiesUntil(at);
     const known = this.#seats.get(recording.member);
     while (known?.tracer.next?.type === 'lies') await this.#changeLies(known, at);
@@ -101,7 +101,7 @@ export class MigratedEpoch {
   }
 
   /** Returns the remaining events. Those after the last step are at `at` or earlier. */
-  async end(at: number): Promise<RecordedEvent[]> {
+  async end(at: number): Promise<ChronicleEntry[]> {
     await this.#changeLiesUntil(Infinity, at);
     this.#report();
     return this.#events.splice(0);
@@ -316,7 +316,7 @@ export class MigratedEpoch {
     return !isSavers || replay.member === shown.from || store.index !== shown.index || !shown.index;
   }
 
-  /** The reader of the record verifies each proof. */
+  /** The reader of the chronicle verifies each proof. */
   #reportProofs(from: ReplicaId, proofs: readonly unknown[] = []): void {
     for (const proof of proofs) {
       const { success, output } = v.safeParse(roomMessageSchema, proof, { abortEarly: true });
@@ -330,7 +330,7 @@ export class MigratedEpoch {
     }
   }
 
-  #emit(event: RecordedEvent['event']): void {
+  #emit(event: ChronicleEntry['event']): void {
     this.#events.push({ at: this.#now, event });
   }
 }

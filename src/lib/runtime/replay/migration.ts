@@ -1,8 +1,8 @@
 /**
- * Turns the recordings of a file without a record (formats 3 and 4) into the events of a record. This file puts the
+ * Turns the recordings of a file without a chronicle (formats 3 and 4) into the events of a chronicle. This file puts the
  * lines of all recordings in order, `tracer.ts` reads those of one, and `migrated-epoch.ts` makes the events.
  */
-import type { RecordedEvent } from '#runtime/chronicle/record-format.ts';
+import type { ChronicleEntry } from '#runtime/chronicle/chronicle-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { inCausalOrder } from './causal-order.ts';
 import { MigratedEpoch } from './migrated-epoch.ts';
@@ -11,11 +11,11 @@ import type { ReplayedRun } from './replay.ts';
 import type { ReplayedIncarnation } from './replayed-incarnation.ts';
 
 /** @param done called many times a second with the progress, from 0 to 1 */
-export async function* recordOfRecordings(
+export async function* chronicleOfRecordings(
   file: Bytes,
   { run, incarnations: all }: ReplayedRun,
   done: (share: number) => Promise<void> | void,
-): AsyncGenerator<RecordedEvent> {
+): AsyncGenerator<ChronicleEntry> {
   const incarnations = all.filter(({ isRefused }) => !isRefused);
   const steps = incarnations.reduce((sum, incarnation) => sum + incarnation.steps, 0);
   let taken = 0;

@@ -1,11 +1,11 @@
-/** Reads the first line of a saved run, and its record. Neither needs a core. */
+/** Reads the first line of a saved run, and its chronicle. Neither needs a core. */
 import { OverBudgetError, inputBudgets } from '#runtime/budget/limits.ts';
-import { RecordReader, type RecordedEvent } from '#runtime/chronicle/record-format.ts';
+import { ChronicleReader, type ChronicleEntry } from '#runtime/chronicle/chronicle-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { readGzipLines } from '#runtime/room/recording/gzip-lines.ts';
 import {
   isIncarnationHeader,
-  isRecordLine,
+  isChronicleLine,
   parseSavedRunLine,
   type SavedRunHeader,
 } from '#runtime/room/recording/saved-run-format.ts';
@@ -41,13 +41,13 @@ export function readRunHeader(file: Bytes): SavedRunHeader {
 }
 
 /**
- * Yields the events of the record, which ends at the first recording of a replica.
+ * Yields the events of the chronicle, which ends at the first recording of a replica.
  * @param done called often with the progress, from 0 to 1. What it throws ends the reading
  */
-export async function* readRecord(
+export async function* readChronicle(
   file: Bytes,
   done: (share: number) => unknown,
-): AsyncGenerator<RecordedEvent> {
+): AsyncGenerator<ChronicleEntry> {
   for (const { at, event, share } of eventsIn(file)) {
     if (event) yield { at, event };
     await done(share);
@@ -55,7 +55,7 @@ export async function* readRecord(
 }
 
 function* eventsIn(file: Bytes) {
-  const reader = new RecordReader();
+  const reader = new ChronicleReader();
   const bytes = readRunHeader(file).recordBytes;
   let number = 0;
   let characters = 0;
@@ -66,10 +66,10 @@ function* eventsIn(file: Bytes) {
       for (const text of lines) {
         number++;
         characters += text.length;
-        if (characters > inputBudgets.record.charactersMax)
-          throw new OverBudgetError('its record is too long');
+        if (characters > inputBudgets.chronicle.charactersMax)
+          throw new OverBudgetError('its chronicle is too long');
         if (isIncarnationHeader(text)) break;
-        const line = isRecordLine(text) ? reader.read(text) : null;
+        const line = isChronicleLine(text) ? reader.read(text) : null;
         at = line?.at ?? at;
         yield { at, event: line?.event, share };
       }

@@ -10,7 +10,7 @@ import { timeBudgetMsFor, Stopwatch, type TimeSource } from '#runtime/budget/tim
 import { genesisDigest } from '#runtime/membership/genesis.ts';
 import {
   isIncarnationHeader,
-  isRecordLine,
+  isChronicleLine,
   parseSavedRunLine,
   type IncarnationHeader,
   type SavedRunHeader,
@@ -122,7 +122,7 @@ class Reader {
   async readLine(text: string): Promise<void> {
     this.number++;
     const incarnation = this.incarnations.at(-1);
-    if (this.run && !incarnation && isRecordLine(text)) return;
+    if (this.run && !incarnation && isChronicleLine(text)) return;
     if (incarnation && this.skipped.has(incarnation.member) && !isIncarnationHeader(text)) return;
     const beforeMs = this.#readTime();
     const line = parseSavedRunLine(text);

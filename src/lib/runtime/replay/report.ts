@@ -4,7 +4,7 @@ import { protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { safeMessageSummary } from '#runtime/host/trace/message-summary.ts';
 import {
   describeMissingRecording,
-  describeRecordGaps,
+  describeChronicleGaps,
   type IncarnationHeader,
 } from '#runtime/room/recording/saved-run-format.ts';
 import {
@@ -93,7 +93,7 @@ export function replayReportOf({ run, incarnations }: ReplayedRun, code: string)
     steps,
     incarnations: all,
     gaps: [
-      ...describeRecordGaps(run),
+      ...describeChronicleGaps(run),
       ...run.missing.map(describeMissingRecording),
       ...(run.anonymous ? [anonymousRunAdvice] : []),
     ],

@@ -63,7 +63,7 @@ export function requestAfterSend(
   return all.length > before.to.length ? { ...request, again: { ...before, to: all } } : request;
 }
 
-/** The part of a report that a record keeps. */
+/** The part of a report that a chronicle keeps. */
 export const clientReportSchema = v.strictObject({
   client: clientIdSchema,
   /** The client's clock when it sent the report. */

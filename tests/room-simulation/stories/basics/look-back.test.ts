@@ -106,10 +106,10 @@ test('the facilitator takes everybody along, and whoever wants to may leave', ()
     await expectWithin(room, 1_000, () => room.people.map(isLive), [true, true, true]);
   }));
 
-test('after a reload, the screen knows that the record has earlier moments', () =>
+test('after a reload, the screen knows that the chronicle has earlier moments', () =>
   inRoom(async (room, [ana]) => {
     await writeKey(room, ana, 'first');
-    expect(viewOf(ana).hasEarlierRecord).toBe(false);
+    expect(viewOf(ana).hasEarlierChronicle).toBe(false);
     ana.tab.reload();
-    await expectOnScreens(room, [ana], ({ view }) => view?.hasEarlierRecord, true);
+    await expectOnScreens(room, [ana], ({ view }) => view?.hasEarlierChronicle, true);
   }));

@@ -2,7 +2,7 @@
 import type { Effect, Json } from '#protocols/shared/contract/replica.ts';
 import { canonicalJson } from '#protocols/shared/kit/encoding/canonical.ts';
 import {
-  isRecordLine,
+  isChronicleLine,
   parseSavedRunLine,
   type SavedRunLine,
 } from '#runtime/room/recording/saved-run-format.ts';
@@ -28,7 +28,7 @@ export function countArrowsAgainst(text: string, { chart }: SpaceTimeView) {
   for (const line of text
     .trim()
     .split('\n')
-    .filter((one) => !isRecordLine(one))
+    .filter((one) => !isChronicleLine(one))
     .map(parseSavedRunLine)) {
     if (line.type === 'life') {
       key = `${line.member} ${line.incarnation}`;

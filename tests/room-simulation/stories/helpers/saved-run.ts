@@ -4,7 +4,7 @@ import type { Bytes } from '#runtime/mesh/framing.ts';
 import { replayJob, type ForeignCodeMode } from '#runtime/replay/jobs.ts';
 import { replaySavedRun, type ReplayedRun } from '#runtime/replay/replay.ts';
 import type { ReplayReport } from '#runtime/replay/report.ts';
-import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
+import type { SavedRun, SaveRunOptions } from '#runtime/saved-run/saved-run.ts';
 import type { SimulatedRoom } from '../../simulated-room.ts';
 import type { Person } from '../../person.ts';
 import { savedRunOf } from '#ui/screens/saved-run/save-files.ts';

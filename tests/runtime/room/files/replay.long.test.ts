@@ -6,7 +6,7 @@ import { replayJob, type ForeignCodeMode } from '#runtime/replay/jobs.ts';
 import { replaySavedRun } from '#runtime/replay/replay.ts';
 import { replayingSandbox } from '#runtime/replay/recorded-sandbox.ts';
 import type { Genesis } from '#runtime/membership/genesis.ts';
-import { Anonymizer } from '#runtime/room/recording/anonymizer.ts';
+import { Anonymizer } from '#runtime/saved-run/anonymizer.ts';
 import type { IncarnationHeader } from '#runtime/room/recording/saved-run-format.ts';
 import { concatChunks, encodeJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { ruleBreachesOf } from '#ui/cluster/protocols/own/rule-breaches.ts';

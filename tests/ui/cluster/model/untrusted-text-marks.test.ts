@@ -21,7 +21,7 @@ import { SeededRandom } from '#runtime/simulator/random.ts';
 import { messageDescriptionSchema } from '#runtime/tab/message-description.ts';
 import { lieReportSchema } from '#runtime/tab/worker-messages.ts';
 import { createTextFilter } from '#ui/cluster/model/untrusted/text-filter.ts';
-import { mapUntrustedText, type SchemaNode } from '#ui/cluster/model/untrusted/schema-walk.ts';
+import { mapUntrustedText, type SchemaNode } from '#runtime/room/moderation/schema-walk.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
 import { put, r } from '../../../protocols/fixtures/ids.ts';
 import { ModerationFixture } from '../../../runtime/room/moderation-fixture.ts';

@@ -40,7 +40,7 @@ import {
   type UntrustedTextFilter,
 } from '#ui/cluster/model/untrusted/text-filter.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
-import { memberNameTag, freeTextTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag, freeTextTag } from '#runtime/room/moderation/text-tags.ts';
 import { hideableTextsOf } from '#ui/cluster/model/untrusted/hideable-texts.ts';
 import { seatFixture } from './fixtures.ts';
 import { put, r } from '../../../protocols/fixtures/ids.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
-import type { ClaimedEvidence } from '#runtime/chronicle/record-format.ts';
+import type { ClaimedEvidence } from '#runtime/chronicle/chronicle-format.ts';
 import type { Genesis } from '#runtime/membership/genesis.ts';
 import { PlaybackEvidence } from '#ui/screens/saved-run/playback-evidence.ts';
 import { readFixture, shiftProtocolVersion } from '../../../formats/releases.ts';

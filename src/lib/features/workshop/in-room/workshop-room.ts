@@ -9,7 +9,7 @@ import type { SeatCall } from '#runtime/room/entry/promote-guests.ts';
 import type { RoomHandle } from '#runtime/room/handle.ts';
 import type { RoomLinks } from '#runtime/room/links.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
-import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
+import type { SavedRun, SaveRunOptions } from '#runtime/saved-run/saved-run.ts';
 import type { CoordinatorHandle } from '#runtime/room/split/handles.ts';
 import type {
   LessonReplica,

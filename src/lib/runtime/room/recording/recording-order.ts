@@ -1,4 +1,4 @@
-/** What the facilitators have ordered about recording. It covers the replicas' recordings and the screens' records. */
+/** What the facilitators have ordered about recording. It covers the replicas' recordings and the screens' chronicles. */
 import type { RoomConfig } from '../config/room-config.ts';
 
 export type RecordingOrder = Pick<RoomConfig, 'recorded' | 'keepsRun' | 'runDeletions'>;

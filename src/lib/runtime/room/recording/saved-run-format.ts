@@ -1,6 +1,7 @@
 /**
  * The format of a saved run: text, compressed with gzip, with one JSON value per line. It begins with the run and
- * its record (`cluster/record-format.ts`). Each incarnation of a replica follows with its header, what its worker recorded (`tab/replica/recorder.ts`), and its end.
+ * its chronicle (`chronicle/chronicle-format.ts`). Each incarnation of a replica follows with its header, what its worker
+ * recorded (`tab/replica/recorder.ts`), and its end.
  */
 import * as v from 'valibot';
 import { behaviourSchema } from '#protocols/shared/checking/behaviour.ts';
@@ -69,7 +70,7 @@ export const listOf = <T>(item: v.GenericSchema<unknown, T>, lengthMax: number) 
     v.array(item),
   );
 
-/** What a record lacks, besides its gaps. */
+/** What a chronicle lacks, besides its gaps. */
 const whatOmitted = {
   beginning: 'The run’s beginning is missing: the tab came later, or had no more space.',
   proofs: 'Proofs are left out, because they contain or sign names or values that are left out.',
@@ -95,15 +96,15 @@ const runSchema = v.object({
   names: v.optional(
     listOf(
       v.pipe(v.strictTuple([replicaIdSchema, nameSchema]), v.readonly()),
-      inputBudgets.record.membersMax,
+      inputBudgets.chronicle.membersMax,
     ),
     [],
   ),
-  /** The compressed size of the record; 0 if the file has none. */
+  /** The compressed size of the chronicle; 0 if the file has none. */
   recordBytes: v.optional(integerSchema, 0),
-  /** The periods that the record lacks, such as a reload: from and to, in ms since 1970. */
+  /** The periods that the chronicle lacks, such as a reload: from and to, in ms since 1970. */
   gaps: v.optional(
-    listOf(v.strictTuple([v.number(), v.number()]), inputBudgets.record.piecesMax),
+    listOf(v.strictTuple([v.number(), v.number()]), inputBudgets.chronicle.piecesMax),
     [],
   ),
   omitted: v.optional(
@@ -113,11 +114,11 @@ const runSchema = v.object({
 });
 export type SavedRunHeader = v.InferOutput<typeof runSchema>;
 
-/** Whether the file has a record. Files of formats 3 and 4 have only the recordings of the replicas. */
-export const hasRecord = (header: SavedRunHeader): boolean => header.recordBytes > 0;
+/** Whether the file has a chronicle. Files of formats 3 and 4 have only the recordings of the replicas. */
+export const hasChronicle = (header: SavedRunHeader): boolean => header.recordBytes > 0;
 
-/** One sentence for each thing that the record lacks. */
-export function describeRecordGaps({
+/** One sentence for each thing that the chronicle lacks. */
+export function describeChronicleGaps({
   omitted,
   gaps,
 }: Pick<SavedRunHeader, 'omitted' | 'gaps'>): string[] {
@@ -125,7 +126,7 @@ export function describeRecordGaps({
     gaps.reduce((sum, [from, to]) => sum + Math.max(0, to - from), 0) / 1_000,
   );
   const places = gaps.length === 1 ? 'a gap' : `${gaps.length} gaps`;
-  const ofGaps = `The record has ${places} of ${seconds} s in all, while its tab was closed, could not write, or did not record.`;
+  const ofGaps = `The chronicle has ${places} of ${seconds} s in all, while its tab was closed, could not write, or did not record.`;
   return [...omitted.map((what) => whatOmitted[what]), ...(gaps.length > 0 ? [ofGaps] : [])];
 }
 
@@ -231,5 +232,5 @@ const lineStart = '{"type":"';
 
 export const isIncarnationHeader = (text: string): boolean => hasType(text, 'life');
 
-/** Whether a line belongs to the record. */
-export const isRecordLine = (text: string): boolean => hasType(text, 'event');
+/** Whether a line belongs to the chronicle. */
+export const isChronicleLine = (text: string): boolean => hasType(text, 'event');

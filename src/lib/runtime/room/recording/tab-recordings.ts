@@ -151,7 +151,7 @@ export class TabRecordings {
   tick(): void {
     const now = this.#platform.clock.now();
     const isUnderLoad = this.#load.wasHigh && now - this.#load.at < calmMs;
-    if (now - this.#flushedAt >= inputBudgets.record.flushMs * (isUnderLoad ? 2 : 1))
+    if (now - this.#flushedAt >= inputBudgets.chronicle.flushMs * (isUnderLoad ? 2 : 1))
       void this.#flush();
   }
 

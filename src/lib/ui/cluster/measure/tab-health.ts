@@ -1,7 +1,7 @@
 /** Collects the diagnostics for the inspector's section *Health of this tab*. */
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { ClusterState } from '#runtime/cluster/cluster-model.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 
 /** Diagnostics of this tab, for troubleshooting. */
 export interface TabHealth {

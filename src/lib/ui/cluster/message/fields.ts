@@ -12,7 +12,7 @@ import { digestSchema } from '#protocols/shared/kit/encoding/digest.ts';
 import { isAggregate, signersInBitmap } from '#protocols/shared/kit/signatures/aggregate.ts';
 import { isSigned } from '#protocols/shared/kit/signatures/signed.ts';
 import { isContainer } from '#runtime/desk/edit.ts';
-import { schemaLiteralsOf } from '#ui/cluster/model/untrusted/schema-walk.ts';
+import { schemaLiteralsOf } from '#runtime/room/moderation/schema-walk.ts';
 
 export type FieldContent =
   /** `label` is the word for a value of a protocol without a log, such as `tea` for 0. */

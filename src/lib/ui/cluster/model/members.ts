@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { LinkStatus } from '#runtime/mesh/transport.ts';
 import type { DeviceReport } from '#runtime/room/entry/device-report.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
-import { memberNameTag } from './untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 import { describeBotHost } from '#runtime/cluster/seat-views.ts';
 
 export interface LobbyMember {

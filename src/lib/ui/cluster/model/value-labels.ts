@@ -10,7 +10,7 @@ import {
   valueColour,
 } from '#ui/base/kit/graphics/colours.ts';
 import { batchText } from './batch-text.ts';
-import { hiddenTextPlaceholder } from './untrusted/text-filter.ts';
+import { hiddenTextPlaceholder } from '#runtime/room/moderation/text-tags.ts';
 import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 
 export interface ValueLabel {

@@ -5,7 +5,7 @@ import { stateAfterRemoval } from '#runtime/room/epoch/removed-seats.ts';
 import type { Invitation } from '#runtime/room/invitations.ts';
 import type { PairingState } from '#runtime/room/config/device-pairing.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 
 /** Describes the absence of all of a room's facilitators. */
 export interface FacilitatorAbsenceView {

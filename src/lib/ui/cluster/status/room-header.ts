@@ -13,7 +13,7 @@ import type { WritingBlocker, WritingState } from '#runtime/room/writing/room-wr
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import type { GroupMembership } from '#runtime/room/split/handles.ts';
 import { isVotingSeat, type SeatView } from '#runtime/cluster/seat-view.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 import { type FacilitationView, displayedFacilitatorOf } from './facilitation.ts';
 import type { SignalingView } from './signaling-view.ts';
 import { describeSlowRoom } from './slow-room.ts';

@@ -5,7 +5,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 import type { SignalingView } from './signaling-view.ts';
 
 /** While the server is unreachable, appends the consequences for this tab to the text of `signaling`. */

@@ -25,7 +25,7 @@
     readonly status?: Snippet | undefined;
     /** Whether the screen has received only a sample of the messages, as in a large cluster. */
     readonly isCoarse?: boolean | undefined;
-    /** Whether the tab's record has moments from before this page was loaded. */
+    /** Whether the tab's chronicle has moments from before this page was loaded. */
     readonly hasEarlier?: boolean | undefined;
   }
   const { header, status, isCoarse = false, hasEarlier = false }: Props = $props();

@@ -15,7 +15,7 @@ import { checkHistoryInWorker } from '#runtime/tab/client/history-worker-client.
 import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { pluralize } from '#ui/base/kit/text/amounts.ts';
 import { formatShortList } from '#ui/base/kit/text/names.ts';
-import { hiddenTextPlaceholder } from '#ui/cluster/model/untrusted/text-filter.ts';
+import { hiddenTextPlaceholder } from '#runtime/room/moderation/text-tags.ts';
 import { inline, nameOperation } from './operation-text.ts';
 import { findOperation, type Timeline, type TimelineEpoch } from './timeline.ts';
 import type { Wording } from './wording.ts';

@@ -2,7 +2,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { bidiIsolate } from '#protocols/shared/contract/display/words.ts';
 import { isSampleText } from '#runtime/controls/sample-commands.ts';
-import { pseudonymsOf } from '#runtime/room/recording/anonymizer.ts';
+import { pseudonymsOf } from '#runtime/saved-run/anonymizer.ts';
 import { clientOfMember } from '#runtime/simulator/client-members.ts';
 import type { UntrustedTextFilter } from '#ui/cluster/model/untrusted/text-filter.ts';
 import type { TimelineRecorder } from './timeline-recorder.ts';

@@ -10,7 +10,7 @@ import type { Membership } from '#runtime/membership/membership.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import type { LobbyMember } from '#ui/cluster/model/members.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 
 export interface NamedMember {
   readonly id: MemberId;

@@ -7,7 +7,7 @@ import { describeBot } from '#ui/cluster/model/members.ts';
 import type { Membership } from '#runtime/membership/membership.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import type { SeatView, SeatMembership } from '#runtime/cluster/seat-view.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 
 /** A button for the user whose replica is the leader. A disabled button stays visible and shows the reason. */
 export interface LeaderAction {

@@ -3,7 +3,7 @@
   import { hiddenTextsMax } from '#runtime/hall/group-limits.ts';
   import { allTextsFingerprint } from '#runtime/room/moderation/moderation-config.ts';
   import type { ModerationActions } from '#ui/panels/facilitator/moderation-actions.ts';
-  import { hiddenTextPlaceholder } from '#ui/cluster/model/untrusted/text-filter.ts';
+  import { hiddenTextPlaceholder } from '#runtime/room/moderation/text-tags.ts';
   import { getTextFilter } from '#ui/cluster/model/untrusted/text-filter-context.ts';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
   import Text from '#ui/base/translation/Text.svelte';

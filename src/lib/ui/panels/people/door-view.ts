@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { Door } from '#signaling/rules/signed-policy.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
 import { applicantNumberOf } from '#ui/cluster/status/signaling-view.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 import { foldName, maskText } from './people-view.ts';
 
 export interface WaitingGuest {

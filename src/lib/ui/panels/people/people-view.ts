@@ -5,7 +5,7 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { describeBot, type LobbyMember } from '#ui/cluster/model/members.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 import { graphemesOf } from '#signaling/rules/names.ts';
 import type { RoomHeader } from '#ui/cluster/status/room-header.ts';
 import type { HallGuestView, HallStatus } from '#ui/cluster/status/hall-status.ts';

@@ -2,7 +2,7 @@
 import type { RollCallStep } from '#runtime/hall/roll-call.ts';
 import type { RollCallCount } from '#runtime/room/roll-call/messages.ts';
 import type { JoinedRoom } from '#runtime/room/joined-room.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 
 export interface RollCallView {
   readonly id: number;

@@ -157,7 +157,7 @@
   {picture}
   {inspector}
   docked={docked?.seat.id}
-  timeBar={{ header, isCoarse: view.isPastCoarse, hasEarlier: view.hasEarlierRecord }}
+  timeBar={{ header, isCoarse: view.isPastCoarse, hasEarlier: view.hasEarlierChronicle }}
   desk={isDeskOpen && !past ? desk : undefined}
 >
   {#snippet bar()}

@@ -1,6 +1,6 @@
-/** Gives a live room's timeline what its record has from before the page was loaded. */
+/** Gives a live room's timeline what its chronicle has from before the page was loaded. */
 import { createEventLoopYielder } from '#runtime/budget/time-budget.ts';
-import type { ClusterRecord } from '#runtime/chronicle/cluster-record.ts';
+import type { Chronicle } from '#runtime/chronicle/chronicle.ts';
 import { ClusterPresenter } from '#ui/cluster/model/cluster-presenter.ts';
 import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
@@ -8,7 +8,7 @@ import { TimelineRecorder } from '#ui/cluster/timeline/timeline-recorder.ts';
 
 /** @param times in ms since 1970: the end of what is read, and the time 0 of the page's clock */
 export async function readEarlierTimeline(
-  record: ClusterRecord,
+  chronicle: Chronicle,
   live: TimelineRecorder,
   { until, zeroAt }: Readonly<Record<'until' | 'zeroAt', number>>,
   onProgress: (share: number) => void,
@@ -24,7 +24,7 @@ export async function readEarlierTimeline(
     isOurs: () => false,
   };
   let presenter: ClusterPresenter | null = null;
-  for await (const { events, share } of record.read()) {
+  for await (const { events, share } of chronicle.read()) {
     const earlier = events.filter(({ at }) => at < until);
     for (const { at, event } of earlier) {
       now = Math.max(now, at - zeroAt);

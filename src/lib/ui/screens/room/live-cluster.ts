@@ -3,7 +3,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { TracedStep } from '#runtime/cluster/causal-order.ts';
 import { isSeatUpdate, type ClusterEvent } from '#runtime/cluster/cluster-events.ts';
 import { ClusterFeed } from '#runtime/chronicle/cluster-feed.ts';
-import { ClusterRecord } from '#runtime/chronicle/cluster-record.ts';
+import { Chronicle } from '#runtime/chronicle/chronicle.ts';
 import type { SeatView } from '#runtime/cluster/seat-view.ts';
 import { seatViewsOf, type Viewer } from '#runtime/cluster/seat-views.ts';
 import type { JoinedRoom, ScreenSession } from '#runtime/room/joined-room.ts';
@@ -14,7 +14,7 @@ import { CommandHistory } from '#ui/cluster/model/events/command-history.ts';
 import { EventLog } from '#ui/cluster/model/events/event-log.ts';
 import { describeOrders } from '#ui/cluster/model/events/order-texts.ts';
 import { storeViewOf } from '#ui/cluster/model/stage-picture.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
 import { TimelineRecorder } from '#ui/cluster/timeline/timeline-recorder.ts';
 import { PictureHistory } from './picture-history.ts';
@@ -31,7 +31,7 @@ export class LiveCluster {
   readonly eventLog: EventLog;
   readonly commands = new CommandHistory();
   readonly history = new PictureHistory();
-  readonly record: ClusterRecord;
+  readonly chronicle: Chronicle;
   readonly timeline = new TimelineRecorder({
     name: memberNameTag,
     complete: (onProgress) => this.#completeTimeline(onProgress),
@@ -44,7 +44,7 @@ export class LiveCluster {
   readonly #viewer: Viewer;
   readonly #options: PresenterOptions;
   readonly #listener: LiveClusterListener;
-  /** When this screen began, in ms since 1970. The record has what was before. */
+  /** When this screen began, in ms since 1970. The chronicle has what was before. */
   readonly #beganAt: number;
   #readingEarlier: Promise<void> | null = null;
 
@@ -55,7 +55,7 @@ export class LiveCluster {
     this.#listener = listener;
     this.#beganAt = clock.wallClock();
     session.operations.forgetKnown();
-    this.record = new ClusterRecord(handle);
+    this.chronicle = new Chronicle(handle);
     this.#feed = new ClusterFeed(session);
     this.#viewer = { self: session.id, name: memberNameTag };
     this.eventLog = new EventLog(
@@ -115,10 +115,15 @@ export class LiveCluster {
 
   async #completeTimeline(onProgress: (share: number) => void): Promise<void> {
     const { clock, operations } = this.#session;
-    if (this.record.hasEarlierPieces) {
+    if (this.chronicle.hasEarlierPieces) {
       const { readEarlierTimeline } = await import('./earlier-timeline.ts');
       const times = { until: this.#beganAt, zeroAt: clock.wallClock() - clock.now() };
-      this.#readingEarlier ??= readEarlierTimeline(this.record, this.timeline, times, onProgress);
+      this.#readingEarlier ??= readEarlierTimeline(
+        this.chronicle,
+        this.timeline,
+        times,
+        onProgress,
+      );
     }
     await this.#readingEarlier;
     await operations.catchUpWithAll();
@@ -134,7 +139,7 @@ export class LiveCluster {
     for (const event of events.map((one) => this.#tagged(one))) {
       if (event.type === 'epoch') this.#begin(event);
       if (event.type === 'removed') this.#forget(event.members);
-      if (this.presenter) this.record.add(event);
+      if (this.presenter) this.chronicle.add(event);
       if (this.presenter) isNews = this.presenter.add(event) || isNews;
       else if (event.type === 'notice') this.eventLog.add(event.text, event.tone, []);
     }

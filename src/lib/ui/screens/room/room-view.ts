@@ -14,7 +14,7 @@ import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
 import type { ShownMoment } from '#ui/cluster/time/stage-history.ts';
 import type { TimeTravel } from '#ui/cluster/time/time-travel.svelte.ts';
 import type { RoomFilesState } from '#runtime/room/files/room-files.ts';
-import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
+import type { SavedRun, SaveRunOptions } from '#runtime/saved-run/saved-run.ts';
 import type { FacilitatorActions } from '#ui/panels/facilitator/facilitator-actions.ts';
 import type { RecordedStepFinder } from '#ui/cluster/diagram/recorded-steps.ts';
 import type { RoomSplitView } from '#ui/screens/groups/room-split-view.ts';
@@ -48,8 +48,8 @@ export interface RoomView extends RoomMoment, ControlsView, LobbyView, PeopleShe
   readonly suggestion: SuggestionView | null;
   /** Whether this screen gets only some of the other replicas' messages while its inspector is closed. */
   readonly isPastCoarse: boolean;
-  /** Whether the tab's record has moments from before this page was loaded. */
-  readonly hasEarlierRecord: boolean;
+  /** Whether the tab's chronicle has moments from before this page was loaded. */
+  readonly hasEarlierChronicle: boolean;
   /** The message desk of the replica that has the dock; `null` until `watchDesk` is called, and without a seat. */
   readonly desk: DeskPanelView | null;
   readonly split: RoomSplitView;

@@ -28,8 +28,8 @@
   let running: AbortController | null = null;
   $effect(() => () => running?.abort());
   const result = $derived(hasCode ? null : report);
-  /** A file with a record can be watched while its recordings are replayed, and whatever comes of that. */
-  const isWatchable = $derived(work !== 'Drawing' && (opened?.hasRecord || (report && !work)));
+  /** A file with a chronicle can be watched while its recordings are replayed, and whatever comes of that. */
+  const isWatchable = $derived(work !== 'Drawing' && (opened?.hasChronicle || (report && !work)));
 
   const tones = { equal: 'ok', different: 'fail', 'not replayed': 'unknown' } as const;
 
@@ -68,7 +68,7 @@
   export async function watch(file: File) {
     if (work) return;
     await open(file);
-    if (opened && !opened.hasRecord) await replay('skip');
+    if (opened && !opened.hasChronicle) await replay('skip');
     if (isWatchable && !hasCode) await show();
   }
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
+  import type { SavedRun, SaveRunOptions } from '#runtime/saved-run/saved-run.ts';
   import { SaveRunTask } from './save-run-task.svelte.ts';
   import SaveNowButton from './SaveNowButton.svelte';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';

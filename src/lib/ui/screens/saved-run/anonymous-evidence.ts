@@ -10,7 +10,7 @@ import { evidenceSchema, type Accountability } from '#protocols/shared/kit/evide
 import { storedStatementSchema } from '#protocols/shared/kit/evidence/stored-statements.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
-import type { ClaimedEvidence } from '#runtime/chronicle/record-format.ts';
+import type { ClaimedEvidence } from '#runtime/chronicle/chronicle-format.ts';
 import type { Genesis } from '#runtime/membership/genesis.ts';
 import { listOf } from '#runtime/room/recording/saved-run-format.ts';
 import {

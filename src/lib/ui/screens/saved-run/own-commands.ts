@@ -1,6 +1,6 @@
-/** A record of 0.7.0 has no operations. This makes them from the commands that its observer has sent by hand. */
+/** A chronicle of 0.7.0 has no operations. This makes them from the commands that its observer has sent by hand. */
 import { clientId, type ClientId, type MemberId } from '#protocols/shared/contract/ids.ts';
-import type { RecordedEvent } from '#runtime/chronicle/record-format.ts';
+import type { ChronicleEntry } from '#runtime/chronicle/chronicle-format.ts';
 import { toLogCommand } from '#runtime/controls/actions.ts';
 import type { ReportedOperation } from '#runtime/reports/operations.ts';
 import type { OperationsEvent } from '#runtime/reports/operations.ts';
@@ -12,7 +12,7 @@ export class OwnCommands {
   readonly #waiting = new Map<number, ReportedOperation>();
 
   /** The report that `event` amounts to at `now`, if any. */
-  reportsOf(event: RecordedEvent['event'], now: number): OperationsEvent[] {
+  reportsOf(event: ChronicleEntry['event'], now: number): OperationsEvent[] {
     if (event.type === 'epoch') {
       const { self: from, genesis, hasOperations } = event;
       const client = from && clientId(from, `${++this.#clients}`.padStart(8, '0'));
@@ -21,12 +21,12 @@ export class OwnCommands {
     }
     const operation = this.#client && this.#operationOf(event, now);
     if (!this.#client || !operation) return [];
-    // The ids also count automatic writes, which the record lacks.
+    // The ids also count automatic writes, which the chronicle lacks.
     const total = operation.number + 1;
     return [{ type: 'operations', ...this.#client, now, total, operations: [operation] }];
   }
 
-  #operationOf(event: RecordedEvent['event'], now: number): ReportedOperation | undefined {
+  #operationOf(event: ChronicleEntry['event'], now: number): ReportedOperation | undefined {
     if (event.type === 'sent') {
       const { id: number, command } = event;
       const served = command.op === 'get' ? command.read : 'log';

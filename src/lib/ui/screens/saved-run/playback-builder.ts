@@ -1,12 +1,12 @@
-/** Feeds the events of a record to the model, as the room did, and keeps the pictures. */
+/** Feeds the events of a chronicle to the model, as the room did, and keeps the pictures. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { inputBudgets, OverBudgetError } from '#runtime/budget/limits.ts';
 import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
-import type { RecordedEvent } from '#runtime/chronicle/record-format.ts';
+import type { ChronicleEntry } from '#runtime/chronicle/chronicle-format.ts';
 import { seatViewsOf } from '#runtime/cluster/seat-views.ts';
 import { namedRosterOf } from '#runtime/membership/genesis.ts';
 import { unknownName } from '#runtime/room/moderation/name-table.ts';
-import { hasRecord, type SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
+import { hasChronicle, type SavedRunHeader } from '#runtime/room/recording/saved-run-format.ts';
 import { formatDuration } from '#ui/base/kit/text/durations.ts';
 import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
 import { watcherForensicsOf } from '#ui/cluster/lies/evidence/forensics.ts';
@@ -56,7 +56,7 @@ export class PlaybackBuilder {
     this.#hasPictures = wanted === 'pictures';
     const { names, gaps, anonymous, omitted } = header;
     this.#isAnonymous = anonymous;
-    this.#lacksProofs = omitted.includes('proofs') || (anonymous && !hasRecord(header));
+    this.#lacksProofs = omitted.includes('proofs') || (anonymous && !hasChronicle(header));
     this.#names = new Map(names);
     this.#gaps = new Set(gaps.map(([, to]) => to));
     const name = (id: MemberId): string => this.#names.get(id) ?? unknownName;
@@ -74,7 +74,7 @@ export class PlaybackBuilder {
   }
 
   /** @throws OverBudgetError */
-  add({ at, event }: RecordedEvent): void {
+  add({ at, event }: ChronicleEntry): void {
     this.#passUntil(at);
     if (event.type === 'epoch') {
       for (const { id, name } of namedRosterOf(event.genesis))
@@ -146,7 +146,7 @@ export class PlaybackBuilder {
       ...presenter.picture(null, seatViewsOf(state, viewer, this.#now)),
       ...(this.#lacksProofs && { lacksProofs: true }),
       forensics: watcherForensicsOf({ ...viewer, cluster: state, reports }),
-      // A record leaves out the counts of a leader's change.
+      // A chronicle leaves out the counts of a leader's change.
       counts: counts && { ...counts, leaderChanges: null },
       steps,
     });

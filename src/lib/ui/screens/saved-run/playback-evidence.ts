@@ -24,7 +24,7 @@ import {
 import type { Signed } from '#protocols/shared/kit/signatures/signed.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
-import type { ClaimedEvidence } from '#runtime/chronicle/record-format.ts';
+import type { ClaimedEvidence } from '#runtime/chronicle/chronicle-format.ts';
 import type { ProvedFork } from '#runtime/forks/proofs.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
 import type { Genesis } from '#runtime/membership/genesis.ts';

@@ -12,8 +12,8 @@ import { readRunFile } from '#runtime/replay/run-file.ts';
 import { findStepInWorker, replayInWorker } from '#runtime/replay/workers.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import {
-  describeRecordGaps,
-  hasRecord,
+  describeChronicleGaps,
+  hasChronicle,
   type SavedRunHeader,
 } from '#runtime/room/recording/saved-run-format.ts';
 import { setupFromSavedRun } from './continue-run.ts';
@@ -52,8 +52,8 @@ export class RunFile {
   }
 
   /** Whether the run can be shown without a replay. */
-  get hasRecord(): boolean {
-    return hasRecord(this.#header);
+  get hasChronicle(): boolean {
+    return hasChronicle(this.#header);
   }
 
   /**
@@ -95,7 +95,7 @@ export class RunFile {
         publish(run);
       };
       const play = async (): Promise<void> => {
-        const replayed = this.hasRecord ? null : await this.#replayInPage(work.signal);
+        const replayed = this.hasChronicle ? null : await this.#replayInPage(work.signal);
         publish(await playSavedRun(this.#bytes, replayed, done)).share = null;
       };
       play().catch((error: Error) => {
@@ -110,7 +110,7 @@ export class RunFile {
     const bytes = this.#bytes;
     return {
       code: this.#header.room,
-      gaps: describeRecordGaps(this.#header),
+      gaps: describeChronicleGaps(this.#header),
       continueFrom: async (moment) =>
         setupFromSavedRun(bytes, await this.#replayInPage(work.signal), moment),
       findStep: async ({ seat: member, event, incarnation }) => {

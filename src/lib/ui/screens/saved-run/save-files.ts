@@ -1,14 +1,10 @@
 /** Downloads a room's signed transcript or its recorded run as a file. */
-import {
-  buildSavedRun,
-  type SavedRun,
-  type SaveRunOptions,
-} from '#runtime/room/recording/saved-run.ts';
+import { buildSavedRun, type SavedRun, type SaveRunOptions } from '#runtime/saved-run/saved-run.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
-import type { ClusterRecord } from '#runtime/chronicle/cluster-record.ts';
-import { signsHiddenName } from './hidden-texts.ts';
-import { RecordExport } from './record-export.ts';
+import type { Chronicle } from '#runtime/chronicle/chronicle.ts';
+import { signsHiddenName } from '#runtime/saved-run/hidden-texts.ts';
+import { createTextFilter } from '#ui/cluster/model/untrusted/text-filter.ts';
 
 interface TranscriptSource {
   readonly session: ScreenSession;
@@ -44,14 +40,14 @@ async function downloadTranscript({ forensics, signedConfig, code }: ScreenSessi
 /** What a screen gives for its saved run. */
 export interface RunSource {
   readonly session: ScreenSession;
-  readonly cluster: { readonly record: ClusterRecord };
+  readonly cluster: { readonly chronicle: Chronicle };
 }
 
 export const savedRunOf = (
-  { session, cluster }: RunSource,
+  { session, cluster: { chronicle } }: RunSource,
   options: SaveRunOptions,
 ): Promise<SavedRun> =>
-  buildSavedRun(session, new RecordExport(cluster.record, session.moderation), options);
+  buildSavedRun({ session, chronicle, filter: createTextFilter(session.moderation)() }, options);
 
 /** Saves the run for the page *Rooms* and for `npm run synod -- replay`. */
 export async function saveRun(source: RunSource, options: SaveRunOptions): Promise<SavedRun> {

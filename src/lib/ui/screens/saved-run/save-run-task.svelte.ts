@@ -1,11 +1,7 @@
 /** What a screen shows while recordings are saved, and afterwards. */
 import { joinNames } from '#protocols/shared/contract/display/words.ts';
 import { describeMissingRecordings } from '#runtime/room/recording/saved-run-format.ts';
-import type {
-  SavedRun,
-  SaveRunOptions,
-  SaveRunProgress,
-} from '#runtime/room/recording/saved-run.ts';
+import type { SavedRun, SaveRunOptions, SaveRunProgress } from '#runtime/saved-run/saved-run.ts';
 
 /** Resolves to `null` if the file has no run. */
 export type RunSaver = (progress: Omit<SaveRunOptions, 'anonymous'>) => Promise<SavedRun | null>;
@@ -13,7 +9,7 @@ export type RunSaver = (progress: Omit<SaveRunOptions, 'anonymous'>) => Promise<
 const awaitedNamesMax = 4;
 
 function describeProgress({ step, done, all, awaited = [] }: SaveRunProgress): string {
-  if (step === 'writing') return `Writing the record: ${Math.floor(100 * done)} %`;
+  if (step === 'writing') return `Writing the chronicle: ${Math.floor(100 * done)} %`;
   if (step === 'checking') return `Checking recording ${done + 1} of ${all}.`;
   const isFew = awaited.length > 0 && awaited.length <= awaitedNamesMax;
   return `${done} of ${all} tabs have answered.${isFew ? ` Waiting for ${joinNames(awaited)}.` : ''}`;

@@ -7,7 +7,7 @@ import type { StageHistory } from '#ui/cluster/time/stage-history.ts';
 export interface SavedRoomSource {
   /** The room's code; empty if the file is anonymous. */
   readonly code: string;
-  /** One sentence for each thing that the record lacks. */
+  /** One sentence for each thing that the chronicle lacks. */
   readonly gaps: readonly string[];
   readonly findStep: RecordedStepFinder;
   /** A simulated cluster that continues from `moment`, in ms since 1970. Rejects with the reason if none can. */

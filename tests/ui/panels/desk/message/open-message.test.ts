@@ -3,7 +3,7 @@ import { mapPeers } from '#protocols/shared/checking/desk-act.ts';
 import { lastActText } from '#ui/panels/desk/desk-text.ts';
 import { seatFixture } from '../../../cluster/model/fixtures.ts';
 import { describeDesk } from '#runtime/tab/describe-desk.ts';
-import { mapUntrustedText } from '#ui/cluster/model/untrusted/schema-walk.ts';
+import { mapUntrustedText } from '#runtime/room/moderation/schema-walk.ts';
 import {
   emptyDraft,
   prepareCommandOf,

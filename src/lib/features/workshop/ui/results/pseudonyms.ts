@@ -6,7 +6,7 @@ import { withMentionsResolved } from '#features/workshop/lessons/lesson-run.ts';
 import type { LessonRecord } from '#features/workshop/lessons/messages.ts';
 import { LessonStringTable } from '#features/workshop/lessons/reports/replica-report.ts';
 import { sampleWords } from '#runtime/controls/sample-commands.ts';
-import { pseudonymsOf } from '#runtime/room/recording/anonymizer.ts';
+import { pseudonymsOf } from '#runtime/saved-run/anonymizer.ts';
 
 /** The members whom `records` mention, in the order of their first mention. */
 export function membersMentionedIn(records: readonly LessonRecord[]): readonly MemberId[] {

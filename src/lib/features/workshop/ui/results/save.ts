@@ -7,7 +7,7 @@ import type { WorkshopResults } from '#features/workshop/in-room/earlier-worksho
 import { replacementNameOf } from '#runtime/room/moderation/kept-names.ts';
 import type { WorkshopRoom } from '#features/workshop/in-room/workshop-room.ts';
 import { isRunKept } from '#runtime/room/recording/recording-order.ts';
-import type { SavedRun, SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
+import type { SavedRun, SaveRunOptions } from '#runtime/saved-run/saved-run.ts';
 import { downloadFile } from '#ui/base/kit/download.ts';
 import { csvByPerson, csvByQuestion } from './csv.ts';
 import { builtInTextsOf, membersMentionedIn, withPseudonyms } from './pseudonyms.ts';

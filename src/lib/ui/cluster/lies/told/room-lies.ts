@@ -6,7 +6,7 @@ import { lieReportSchema, type NumberedLie } from '#runtime/tab/worker-messages.
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { withModeratedLiePrints } from '#ui/cluster/model/prints.ts';
 import { UntrustedTextTagger } from '#ui/cluster/model/untrusted/text-tagger.ts';
-import { memberNameTag } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { memberNameTag } from '#runtime/room/moderation/text-tags.ts';
 import { hasNoNews, type SeatView } from '#runtime/cluster/seat-view.ts';
 import { type KnownLie, reportedLie } from './drawn-lie.ts';
 import { forensicsOf, type ForensicsView } from '../evidence/forensics.ts';

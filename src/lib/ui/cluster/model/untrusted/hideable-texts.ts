@@ -5,7 +5,7 @@ import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { searchFingerprintOf } from '#runtime/room/moderation/hidden-text-search.ts';
 import { textFingerprintOf } from '#runtime/room/moderation/moderation-config.ts';
 import type { ModeratedTextKind, TextAuthorship } from '#runtime/room/moderation/writer-index.ts';
-import { memberNameTag, freeTextTag } from './text-tags.ts';
+import { memberNameTag, freeTextTag } from '#runtime/room/moderation/text-tags.ts';
 
 /** The maximum number of rows. It matches the number of keys and values that a screen shows of the store. */
 const rowsMax = 400;

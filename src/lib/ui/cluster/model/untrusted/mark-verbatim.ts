@@ -2,7 +2,7 @@
 import { commandTexts, type Command } from '#protocols/shared/contract/service/commands.ts';
 import { sanitizeInline } from '#protocols/shared/contract/display/words.ts';
 import { addVerbatimValue } from '#ui/base/translation/verbatim.ts';
-import { hasUntrustedTextTags } from './text-tags.ts';
+import { hasUntrustedTextTags } from '#runtime/room/moderation/text-tags.ts';
 
 /** Protects `text` from translation. Tagged text is skipped, because it was marked when it was tagged. */
 export function markVerbatim(text: string): void {

@@ -1,5 +1,5 @@
 import { protocolNamed, roomProtocolNames } from '#protocols/registry.ts';
-import { schemaLiteralsOf } from './schema-walk.ts';
+import { schemaLiteralsOf } from '#runtime/room/moderation/schema-walk.ts';
 
 let protocolWords: ReadonlySet<unknown> | undefined;
 

@@ -20,11 +20,10 @@ import { addVerbatimName } from '#ui/base/translation/verbatim.ts';
 import { isProtocolWord } from './protocol-words.ts';
 import {
   hasUntrustedTextTags,
+  hiddenTextPlaceholder,
   replaceUntrustedTextTags,
   type UntrustedTextTag,
-} from './text-tags.ts';
-
-export const hiddenTextPlaceholder = '(hidden)';
+} from '#runtime/room/moderation/text-tags.ts';
 
 /** The size of the cache of filtered strings. The cache is needed because the store is drawn in every frame. */
 const stringsMax = 4_096;

@@ -20,8 +20,8 @@ import type { SessionEvent } from '#runtime/room/session-events.ts';
 import type { OperationsEvent } from '#runtime/reports/operations.ts';
 import { markVerbatim } from './mark-verbatim.ts';
 import { isProtocolWord } from './protocol-words.ts';
-import { mapUntrustedText } from './schema-walk.ts';
-import { freeTextTag } from './text-tags.ts';
+import { mapUntrustedText } from '#runtime/room/moderation/schema-walk.ts';
+import { freeTextTag } from '#runtime/room/moderation/text-tags.ts';
 
 type StoreEvent = Extract<SessionEvent, { type: 'store' }>;
 

@@ -15,7 +15,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isBuiltIn, protocolNamed, type RoomProtocolName } from '#protocols/registry.ts';
 import { deskLieId } from '#protocols/shared/checking/desk-act.ts';
 import type { Genesis } from '#runtime/membership/genesis.ts';
-import type { IncarnationHeader, SavedRunLine } from './saved-run-format.ts';
+import type { IncarnationHeader, SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
 import type { Behaviour } from '#protocols/shared/checking/behaviour.ts';
 
 /** Stands for a text that was left out. */
@@ -59,7 +59,7 @@ export class Anonymizer {
   readonly #secret = randomBytes(32);
   /** Returns the pseudonym that replaces a member's name. */
   readonly nameOf: (member: MemberId) => string;
-  /** The keys and values that the record keeps, because no person has made them up. */
+  /** The keys and values that the chronicle keeps, because no person has made them up. */
   readonly keptTexts: ReadonlySet<string>;
   readonly #vocabularies = new Map<RoomProtocolName, Vocabulary>();
   /** The vocabulary of the current incarnation's protocol. */

@@ -10,10 +10,13 @@ import { replacementNameOf } from '#runtime/room/moderation/kept-names.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import { HiddenTextSearch } from '#runtime/room/moderation/hidden-text-search.ts';
 import {
+  freeTextTag,
   hiddenTextPlaceholder,
-  type UntrustedTextFilter,
-} from '#ui/cluster/model/untrusted/text-filter.ts';
-import { freeTextTag, replaceUntrustedTextTags } from '#ui/cluster/model/untrusted/text-tags.ts';
+  replaceUntrustedTextTags,
+} from '#runtime/room/moderation/text-tags.ts';
+
+/** A screen's filter. It replaces the tags in `data` by their texts, unless those are hidden. */
+export type ScreenFilter = <T>(data: T) => T;
 
 /** A shorter text counts only as a whole string, because it is part of many digests and of the protocols' own words. */
 const searchedCharactersMin = 6;
@@ -29,14 +32,14 @@ export const signsHiddenName = (genesis: Genesis, moderation: Moderation): boole
 
 export class HiddenTexts {
   readonly #moderation: Moderation;
-  readonly #filter: UntrustedTextFilter;
+  readonly #filter: ScreenFilter;
   readonly #search: HiddenTextSearch;
   /** The hidden texts that are known in plain. The room config has only their fingerprints. */
   readonly #known = new Set<string>();
   /** Strings that contain none of them. */
   readonly #clean = new Set<string>();
 
-  constructor(moderation: Moderation, filter: UntrustedTextFilter) {
+  constructor(moderation: Moderation, filter: ScreenFilter) {
     this.#moderation = moderation;
     this.#filter = filter;
     this.#search = new HiddenTextSearch(moderation.rules.hidden);

@@ -1,51 +1,50 @@
-/** Turns a screen's record into the record of a file: with text in place of its tags, and without what is hidden. */
+/** Turns a screen's chronicle into the lines of a file: with text in place of its tags, and without what is hidden. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSeatUpdate, type ClusterEvent } from '#runtime/cluster/cluster-events.ts';
-import type { ClusterRecord } from '#runtime/chronicle/cluster-record.ts';
-import { recordLineOf } from '#runtime/chronicle/record-format.ts';
+import type { Chronicle } from '#runtime/chronicle/chronicle.ts';
+import { chronicleLineOf } from '#runtime/chronicle/chronicle-format.ts';
 import { namedRosterOf } from '#runtime/membership/genesis.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
-import type { Anonymizer } from '#runtime/room/recording/anonymizer.ts';
+import type { Anonymizer } from './anonymizer.ts';
 import type { SavedRunHeader, SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
-import type { ExportedRecord } from '#runtime/room/recording/saved-run.ts';
-import {
-  createTextFilter,
-  type UntrustedTextFilter,
-} from '#ui/cluster/model/untrusted/text-filter.ts';
-import { HiddenTexts, shownNameOf, signsHiddenName } from './hidden-texts.ts';
+import { HiddenTexts, shownNameOf, signsHiddenName, type ScreenFilter } from './hidden-texts.ts';
 import { LateArrival } from './late-arrival.ts';
-import { RecordAnonymizer } from './record-anonymizer.ts';
+import { ChronicleAnonymizer } from './chronicle-anonymizer.ts';
 
-export class RecordExport implements ExportedRecord {
+/** Its fields and its methods' answers are complete once `lines` has ended. */
+export class ChronicleExport {
   readonly gaps: [number, number][] = [];
   readonly omitted = new Set<SavedRunHeader['omitted'][number]>();
+  /** The members whose names a player needs. */
   readonly members = new Set<MemberId>();
+  /** The incarnations of each replica whose steps the chronicle has. */
   readonly incarnations = new Map<MemberId, Set<number>>();
-  readonly #record: ClusterRecord;
+  readonly #chronicle: Chronicle;
   readonly #moderation: Moderation;
-  readonly #filter: UntrustedTextFilter;
+  readonly #filter: ScreenFilter;
   readonly #hidden: HiddenTexts;
   /** The epochs in which a screen would show a hidden text. Their messages may hold it in any encoding. */
   readonly #tainted = new Set<number>();
-  /** The last name that the record has for each seat. */
+  /** The last name that the chronicle has for each seat. */
   readonly #names = new Map<MemberId, string>();
   #epoch = 0;
   /** Whether an old genesis has lost its names. The signatures cover them, so no proof can then be checked. */
   #isRenamed = false;
 
-  constructor(record: ClusterRecord, moderation: Moderation) {
-    this.#record = record;
+  constructor(chronicle: Chronicle, moderation: Moderation, filter: ScreenFilter) {
+    this.#chronicle = chronicle;
     this.#moderation = moderation;
-    this.#filter = createTextFilter(moderation)();
-    this.#hidden = new HiddenTexts(moderation, this.#filter);
+    this.#filter = filter;
+    this.#hidden = new HiddenTexts(moderation, filter);
   }
 
   async *lines(anonymizer: Anonymizer | null): AsyncGenerator<{ lines: object[]; share: number }> {
-    const anonymous = anonymizer && new RecordAnonymizer(anonymizer, this.#moderation);
+    const anonymous =
+      anonymizer && new ChronicleAnonymizer(anonymizer, this.#moderation, this.#filter);
     let lastAt: number | null = null;
     let isAfterGap = false;
     const arrival = new LateArrival();
-    for await (const part of this.#record.read()) {
+    for await (const part of this.#chronicle.read()) {
       const lines: object[] = [];
       isAfterGap ||= part.isAfterGap;
       for (const { at, event } of part.events) {
@@ -65,18 +64,20 @@ export class RecordExport implements ExportedRecord {
         }
         const unnamed = this.#takeNames(event);
         const shown = anonymous ? await anonymous.event(unnamed) : this.#shown(unnamed);
-        if (shown) lines.push(recordLineOf({ at, event: shown }));
+        if (shown) lines.push(chronicleLineOf({ at, event: shown }));
         else this.omitted.add('proofs');
       }
       yield { lines, share: part.share };
     }
   }
 
+  /** The name that the file may have for `id`, also if that member has left. */
   nameOf(id: MemberId): string | undefined {
     const kept = this.#names.get(id);
     return this.#moderation.names.get(id) ?? (kept && shownNameOf(this.#moderation, id, kept));
   }
 
+  /** Whether a line of a recording has something that the facilitator has hidden. */
   hides(line: SavedRunLine): boolean {
     if (line.type === 'step') this.#hidden.learnFromCommands(line.event);
     if (line.type !== 'life') return this.#hidden.isIn(line);

@@ -1,8 +1,9 @@
 /** Which lines of a recording stay out of a file after a removal, if no screen has shown their texts. */
 import { expect, test } from 'vitest';
-import { RecordExport } from '#ui/screens/saved-run/record-export.ts';
-import { r } from '../../../protocols/fixtures/ids.ts';
-import { ModerationFixture } from '../../../runtime/room/moderation-fixture.ts';
+import { ChronicleExport } from '#runtime/saved-run/chronicle-export.ts';
+import { createTextFilter } from '#ui/cluster/model/untrusted/text-filter.ts';
+import { r } from '../../protocols/fixtures/ids.ts';
+import { ModerationFixture } from '../room/moderation-fixture.ts';
 
 const members = { Ana: r(0), Eve: r(1) };
 
@@ -17,6 +18,6 @@ test.each([
   const command = { op: 'put', key: 'lunch', value: row.value };
   const batch = [{ client: `${members[row.writer]}/00000000`, command }];
   const event = { type: 'receive', from: members[row.sender], message: { batch } };
-  const exported = new RecordExport(null, room.moderation);
+  const exported = new ChronicleExport(null, room.moderation, createTextFilter(room.moderation)());
   expect(exported.hides({ type: 'step', at: 0, event, effects: [] })).toBe(row.isHidden);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LateArrival } from '#ui/screens/saved-run/late-arrival.ts';
+import { LateArrival } from '#runtime/saved-run/late-arrival.ts';
 
 test.each([
   { first: 'start', incarnation: 1, commitIndex: 0, isLate: false },
@@ -7,7 +7,7 @@ test.each([
   { first: 'start', incarnation: 2, commitIndex: 1, isLate: true },
   { first: 'receive', incarnation: 1, commitIndex: 1, isLate: true },
 ])(
-  'a record whose first steps begin with $first in incarnation $incarnation, and commit $commitIndex, is late: $isLate',
+  'a chronicle whose first steps begin with $first in incarnation $incarnation, and commit $commitIndex, is late: $isLate',
   ({ first, incarnation, commitIndex, isLate }) => {
     const arrival = new LateArrival();
     arrival.add({ type: 'epoch', genesis: { epoch: 1, roster: [{ id: 'ana' }] } });

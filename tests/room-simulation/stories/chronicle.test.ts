@@ -1,4 +1,4 @@
-/** A saved run is the record of what a screen has shown. */
+/** A saved run is the chronicle of what a screen has shown. */
 import { gzipSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
 import { dealtLies } from '#protocols/registry.ts';
@@ -67,7 +67,7 @@ test('a partition, a former liar and an epoch are in the file, also from before 
     expect(pictures.find(({ header }) => header.partition).store.entries).toHaveLength(1);
     expect(hasLied).not.toEqual([]);
     expect(verdictOf(pictures.at(-1))).toBe(verdictOf(viewOf(ana)));
-    expect(gaps).toEqual([expect.stringMatching(/^The record has 2 gaps of \d s in all/)]);
+    expect(gaps).toEqual([expect.stringMatching(/^The chronicle has 2 gaps of \d s in all/)]);
     expect(await check.run()).toBeGreaterThan(10);
   }));
 

@@ -1,8 +1,8 @@
-/** The bound of a seat's record, and what it keeps across the end of a page. */
+/** The bound of a seat's chronicle, and what it keeps across the end of a page. */
 import { randomBytes } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { ClusterRecord } from '#runtime/chronicle/cluster-record.ts';
+import { Chronicle } from '#runtime/chronicle/chronicle.ts';
 
 const limits = { piecesMax: 4, pieceBytes: 1_000, flushMs: 100 };
 
@@ -24,22 +24,22 @@ function browser() {
   const clock = { now: () => state.now, wallClock: () => state.now };
   const session = { code: 'ROOM', platform, clock, recordings: { order: state } };
   async function open() {
-    const record = new ClusterRecord({ session, seat }, limits);
+    const chronicle = new Chronicle({ session, seat }, limits);
     await new Promise((resolve) => setTimeout(resolve));
-    record.add({ type: 'epoch' });
-    return record;
+    chronicle.add({ type: 'epoch' });
+    return chronicle;
   }
-  const note = async (record, text) => {
+  const note = async (chronicle, text) => {
     state.now += 60;
-    record.add({ type: 'notice', text });
+    chronicle.add({ type: 'notice', text });
     await new Promise((resolve) => setImmediate(resolve));
   };
   return { disk, state, open, note };
 }
 
-async function contentOf(record) {
+async function contentOf(chronicle) {
   const content = [];
-  for await (const { events, isAfterGap } of record.read())
+  for await (const { events, isAfterGap } of chronicle.read())
     content.push(
       ...(isAfterGap ? ['gap'] : []),
       ...events.map(({ event }) => event.text ?? event.type),
@@ -47,13 +47,13 @@ async function contentOf(record) {
   return content;
 }
 
-test('a full record drops its oldest events, and still begins with the facts that held', async () => {
+test('a full chronicle drops its oldest events, and still begins with the facts that held', async () => {
   const { disk, open, note } = browser();
-  const record = await open();
-  record.add({ type: 'partition' });
+  const chronicle = await open();
+  chronicle.add({ type: 'partition' });
   const texts = Array.from({ length: 200 }, () => randomBytes(100).toString('hex'));
-  for (const text of texts) await note(record, text);
-  const [gap, epoch, partition, ...kept] = await contentOf(record);
+  for (const text of texts) await note(chronicle, text);
+  const [gap, epoch, partition, ...kept] = await contentOf(chronicle);
   expect([gap, epoch, partition]).toEqual(['gap', 'epoch', 'partition']);
   expect(kept.length).toBeGreaterThan(15);
   expect(kept).toEqual(texts.slice(-kept.length));
@@ -62,14 +62,14 @@ test('a full record drops its oldest events, and still begins with the facts tha
 
 test('a summary that does not change is read with every batch, also after its first one was dropped', async () => {
   const { open, note } = browser();
-  const record = await open();
+  const chronicle = await open();
   for (let i = 0; i < 100; i++) {
     const summary = { term: i < 95 ? 1 : 2 };
-    record.add({ type: 'steps', from: 'ben', batch: { summary, events: [] } });
-    await note(record, randomBytes(100).toString('hex'));
+    chronicle.add({ type: 'steps', from: 'ben', batch: { summary, events: [] } });
+    await note(chronicle, randomBytes(100).toString('hex'));
   }
   const terms = [];
-  for await (const { events } of record.read())
+  for await (const { events } of chronicle.read())
     terms.push(...events.flatMap(({ event }) => event.batch?.summary.term ?? []));
   expect(terms.join('')).toMatch(/^1{5,60}2{5}$/);
 });
@@ -82,9 +82,9 @@ test('a reload loses nothing, although its last write to the disk does not end',
   state.emit({ type: 'pagehide' });
   await new Promise((resolve) => setImmediate(resolve));
   state.isWriting = true;
-  const record = await open();
-  await note(record, 'after');
-  expect(await contentOf(record)).toEqual(['epoch', 'before', 'gap', 'epoch', 'after']);
+  const chronicle = await open();
+  await note(chronicle, 'after');
+  expect(await contentOf(chronicle)).toEqual(['epoch', 'before', 'gap', 'epoch', 'after']);
 });
 
 test('a tab that is killed loses only what came after its last write', async () => {
@@ -94,29 +94,29 @@ test('a tab that is killed loses only what came after its last write', async () 
   expect(await contentOf(await open())).toEqual(['epoch', 'one', 'two', 'gap', 'epoch']);
 });
 
-test('a stop that 0.7.0 has ordered deletes the record', async () => {
+test('a stop that 0.7.0 has ordered deletes the chronicle', async () => {
   const { disk, state, open, note } = browser();
-  const record = await open();
-  for (const text of ['one', 'two', 'three']) await note(record, text);
+  const chronicle = await open();
+  for (const text of ['one', 'two', 'three']) await note(chronicle, text);
   state.recorded = false;
-  await note(record, 'unrecorded');
-  expect(await contentOf(record)).toEqual([]);
+  await note(chronicle, 'unrecorded');
+  expect(await contentOf(chronicle)).toEqual([]);
   expect([...disk.values()].filter((value) => value?.parts)).toEqual([]);
   state.recorded = true;
-  await note(record, 'again');
-  expect(await contentOf(record)).toEqual(['gap', 'epoch', 'again']);
+  await note(chronicle, 'again');
+  expect(await contentOf(chronicle)).toEqual(['gap', 'epoch', 'again']);
 });
 
-test('a stop keeps the record, and a deletion also reaches a tab that was closed meanwhile', async () => {
+test('a stop keeps the chronicle, and a deletion also reaches a tab that was closed meanwhile', async () => {
   const { disk, state, open, note } = browser();
-  const record = await open();
-  await note(record, 'one');
+  const chronicle = await open();
+  await note(chronicle, 'one');
   Object.assign(state, { recorded: false, keepsRun: true });
-  await note(record, 'unrecorded');
-  expect(await contentOf(record)).toEqual(['epoch', 'one']);
+  await note(chronicle, 'unrecorded');
+  expect(await contentOf(chronicle)).toEqual(['epoch', 'one']);
   state.recorded = true;
-  await note(record, 'again');
-  expect(await contentOf(record)).toEqual(['epoch', 'one', 'gap', 'epoch', 'again']);
+  await note(chronicle, 'again');
+  expect(await contentOf(chronicle)).toEqual(['epoch', 'one', 'gap', 'epoch', 'again']);
   state.runDeletions = 1;
   const later = await open();
   expect([...disk.values()].filter((value) => value?.parts)).toEqual([]);

@@ -6,13 +6,13 @@
 import type { Evidence } from '#protocols/shared/kit/evidence/evidence.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
-import { eventSchemaOf } from '#runtime/chronicle/record-format.ts';
+import { eventSchemaOf } from '#runtime/chronicle/chronicle-format.ts';
 import type { ProvedFork } from '#runtime/forks/proofs.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
-import { leftOut, type Anonymizer } from '#runtime/room/recording/anonymizer.ts';
-import { schemaLiteralsOf } from '#ui/cluster/model/untrusted/schema-walk.ts';
-import { createTextFilter } from '#ui/cluster/model/untrusted/text-filter.ts';
-import { freeTextTag, replaceUntrustedTextTags } from '#ui/cluster/model/untrusted/text-tags.ts';
+import { leftOut, type Anonymizer } from './anonymizer.ts';
+import { schemaLiteralsOf } from '#runtime/room/moderation/schema-walk.ts';
+import type { ScreenFilter } from './hidden-texts.ts';
+import { freeTextTag, replaceUntrustedTextTags } from '#runtime/room/moderation/text-tags.ts';
 
 const digits = /^[0-9a-f/]*$/;
 const memberId = /^[0-9a-f]{32}$/;
@@ -23,7 +23,7 @@ const prefixLengths = [4, 8, 12, 16];
 const storeFields = new Set(['key', 'value', 'expected', 'entries']);
 const signatureFields = new Set(['signature', 'share']);
 
-export class RecordAnonymizer {
+export class ChronicleAnonymizer {
   readonly #anonymizer: Anonymizer;
   /** By their tags, the words that several replicas use for their messages. One replica alone could write anything. */
   readonly #commonWords: ReadonlyMap<string, string>;
@@ -33,11 +33,10 @@ export class RecordAnonymizer {
   readonly #wordNumbers = new Map<string, number>();
   #literals: ReadonlySet<unknown> = schemaLiteralsOf([eventSchemaOf(null)]);
 
-  constructor(anonymizer: Anonymizer, moderation: Moderation) {
+  constructor(anonymizer: Anonymizer, moderation: Moderation, filter: ScreenFilter) {
     const words = moderation.writers
       .newest()
       .filter(({ kind, claims }) => kind === 'words' && claims.size > 1);
-    const filter = createTextFilter(moderation)();
     const kept = [...anonymizer.keptTexts].filter((text) => filter(freeTextTag(text)) === text);
     this.#anonymizer = anonymizer;
     this.#keptTexts = new Map(kept.map((text) => [freeTextTag(text), text]));

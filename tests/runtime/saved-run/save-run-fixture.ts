@@ -6,26 +6,18 @@ import type { Genesis } from '#runtime/membership/genesis.ts';
 import type { IncarnationHeader } from '#runtime/room/recording/saved-run-format.ts';
 import { recordingChunkBytesMax } from '#runtime/room/recording/messages.ts';
 import type { RecordingExchange } from '#runtime/room/recording/recording-exchange.ts';
-import { buildSavedRun, type SaveRunOptions } from '#runtime/room/recording/saved-run.ts';
+import { buildSavedRun, type SaveRunOptions } from '#runtime/saved-run/saved-run.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import type { RoomSession } from '#runtime/room/session.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import type { RecordedIncarnation } from '../../protocols/fixtures/recordings.ts';
 import { genesisOf, recordLikeTabs } from '../replay/saved-run-fixtures.ts';
-import { recordingExchangeOf } from './recording-fixtures.ts';
+import { ModerationFixture } from '../room/moderation-fixture.ts';
+import { recordingExchangeOf } from '../room/recording-fixtures.ts';
 import { gzip } from '#runtime/platform/gzip.ts';
 
 export const gzipText = (text: string): Promise<Bytes> => gzip([new TextEncoder().encode(text)]);
-
-const noRecord = {
-  lines: () => [],
-  gaps: [],
-  omitted: [],
-  members: [],
-  incarnations: new Map(),
-  hides: () => false,
-};
 
 export class SaveRunFixture {
   readonly clock = new ManualClock();
@@ -72,20 +64,21 @@ export class SaveRunFixture {
     recordings.incarnations.add(1, this.incarnations[0]?.text ?? '');
     const members = { present: () => genesis.roster };
     const operations = { catchUpWithAll: () => Promise.resolve() };
-    const names = new Map(genesis.roster.map(({ id, name }) => [id, name]));
+    const names = Object.fromEntries(genesis.roster.map(({ id, name }) => [id, name]));
     const session = {
       id: ids[0],
       trustedFacilitators: isFacilitator ? [ids[0]] : [],
       code: genesis.room,
       clock,
-      moderation: { names },
+      moderation: new ModerationFixture(names).moderation,
       recordings,
       members,
       operations,
       run: { genesis, setting: { voters: ids }, membership: { members: ids } },
     } as unknown as RoomSession;
     const { signal } = new AbortController();
-    return buildSavedRun(session, noRecord, {
+    const source = { session, chronicle: { read: () => [] }, filter: (data) => data };
+    return buildSavedRun(source, {
       anonymous: false,
       onProgress: () => undefined,
       signal,

@@ -1,5 +1,5 @@
 /**
- * The lines of a saved run that hold its record: the events of the cluster, each with its time. Every later release
+ * The lines of a saved run that hold its chronicle: the events of the cluster, each with its time. Every later release
  * must read them. So unknown fields and events are ignored, a new field is optional, and a part that today's protocol
  * cannot read is left out alone.
  */
@@ -51,7 +51,7 @@ export type ClaimedEvidence = {
   | { readonly type: 'forked'; readonly fork: v.InferOutput<typeof claimedForkSchema> }
 );
 
-export interface RecordedEvent<
+export interface ChronicleEntry<
   Event = Exclude<ClusterEvent, { type: ClaimedEvidence['type'] }> | ClaimedEvidence,
 > {
   /** When the observer learnt of the event, in ms since 1970 on its machine. */
@@ -60,7 +60,7 @@ export interface RecordedEvent<
 }
 
 const { membersMax } = inputBudgets.run;
-const textSchema = v.pipe(v.string(), v.maxLength(inputBudgets.record.textCharactersMax));
+const textSchema = v.pipe(v.string(), v.maxLength(inputBudgets.chronicle.textCharactersMax));
 const timeSchema = v.pipe(v.number(), v.minValue(0), v.maxValue(8.64e15));
 const servedSchema = v.picklist(['log', ...readModes]);
 const sideSchema = v.object({ replica: replicaIdSchema, votes: v.unknown() });
@@ -141,7 +141,7 @@ const commonEventSchemas = [
     }),
   }),
   eventOf('membership', { configuration: configurationSchema }),
-  eventOf('removed', { members: listOf(replicaIdSchema, inputBudgets.record.membersMax) }),
+  eventOf('removed', { members: listOf(replicaIdSchema, inputBudgets.chronicle.membersMax) }),
   eventOf('partition', { sides: v.nullable(v.strictTuple([idsSchema, idsSchema])) }),
   eventOf('freeze', { isFrozen: v.boolean(), isByHand: v.boolean() }),
   eventOf('clockStop', { holders: idsSchema }),
@@ -195,23 +195,23 @@ export const eventSchemaOf = (protocol: RoomProtocolName | null): v.GenericSchem
 
 const lineSchema = v.object({ at: timeSchema, event: v.unknown() });
 
-export const recordLineOf = ({ at, event }: RecordedEvent<unknown>): object => ({
+export const chronicleLineOf = ({ at, event }: ChronicleEntry<unknown>): object => ({
   type: 'event',
   at,
   event,
 });
 
-/** Reads the lines of a record in their order, because the form of an event depends on the epoch before it. */
-export class RecordReader {
+/** Reads the lines of a chronicle in their order, because the form of an event depends on the epoch before it. */
+export class ChronicleReader {
   /** How many events this version could not read. */
   unread = 0;
   #schema = eventSchemaOf(null);
 
   /**
    * Returns `null` for an event that this version cannot read.
-   * @throws OverBudgetError, or another error if `text` is no line of a record
+   * @throws OverBudgetError, or another error if `text` is no line of a chronicle
    */
-  read(text: string): RecordedEvent | null {
+  read(text: string): ChronicleEntry | null {
     const line = v.safeParse(lineSchema, parseBoundedJson(text));
     if (!line.success) throw new Error('a line has the wrong form');
     const parsed = v.safeParse(this.#schema, line.output.event, { abortEarly: true });
@@ -219,7 +219,7 @@ export class RecordReader {
       this.unread++;
       return null;
     }
-    const event = parsed.output as RecordedEvent['event'];
+    const event = parsed.output as ChronicleEntry['event'];
     if (event.type === 'epoch') this.#schema = eventSchemaOf(event.genesis.protocol);
     return { at: line.output.at, event };
   }

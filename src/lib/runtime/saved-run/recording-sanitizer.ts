@@ -13,9 +13,9 @@ import {
   type IncarnationHeader,
   type RecordingEndReason,
   type SavedRunLine,
-} from './saved-run-format.ts';
+} from '#runtime/room/recording/saved-run-format.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
-import { readGzipLines, toJsonLine } from './gzip-lines.ts';
+import { readGzipLines, toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { gzip } from '#runtime/platform/gzip.ts';
 
 /** How many characters of text are compressed into one chunk. */

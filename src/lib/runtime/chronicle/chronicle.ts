@@ -1,7 +1,7 @@
 /**
- * Keeps the events of one member's cluster in its seat's database, so that they outlast a reload. The record is a ring
- * of compressed pieces: a new one replaces the oldest. Each piece also restates the facts that held at its start, so a
- * record can begin at any piece.
+ * Keeps the events of one member's cluster in its seat's database, so that they outlast a reload. The chronicle is a
+ * ring of compressed pieces: a new one replaces the oldest. Each piece also restates the facts that held at its start, so a
+ * chronicle can begin at any piece.
  */
 import { fromBase64, toBase64 } from '@exodus/bytes/base64.js';
 import { gunzipSync, strFromU8, strToU8 } from 'fflate';
@@ -20,7 +20,7 @@ import {
   type TabValue,
 } from '#runtime/room/seats/member-storage.ts';
 import { factKeyOf, type ClusterEvent, type StepBatch } from '#runtime/cluster/cluster-events.ts';
-import type { RecordedEvent } from './record-format.ts';
+import type { ChronicleEntry } from './chronicle-format.ts';
 
 /** New events are compressed at the latest when they have so many characters. */
 const pendingCharactersMax = 262_144;
@@ -35,28 +35,28 @@ const pieceSchema = v.object({
 });
 type Piece = v.InferOutput<typeof pieceSchema>;
 
-type RecordLimits = Readonly<Record<'piecesMax' | 'pieceBytes' | 'flushMs', number>>;
+type ChronicleLimits = Readonly<Record<'piecesMax' | 'pieceBytes' | 'flushMs', number>>;
 
-export interface RecordPart {
-  readonly events: readonly RecordedEvent<ClusterEvent>[];
+export interface ChroniclePart {
+  readonly events: readonly ChronicleEntry<ClusterEvent>[];
   /** Whether events before these are missing. */
   readonly isAfterGap: boolean;
-  /** How much of the record has been read, from 0 to 1. */
+  /** How much of the chronicle has been read, from 0 to 1. */
   readonly share: number;
 }
 
 const isPlain = (part: string): boolean => part.startsWith('[');
 
-function eventsIn(part: string): RecordPart['events'] {
+function eventsIn(part: string): ChroniclePart['events'] {
   const text = isPlain(part) ? part : strFromU8(gunzipSync(fromBase64(part)));
-  return JSON.parse(text) as RecordPart['events'];
+  return JSON.parse(text) as ChroniclePart['events'];
 }
 
 /** Gives a batch without a summary its seat's last one, and keeps `summaries` up to date. */
 function withSummary(
-  { at, event }: RecordedEvent<ClusterEvent>,
+  { at, event }: ChronicleEntry<ClusterEvent>,
   summaries: Map<ReplicaId, StepBatch['summary']>,
-): RecordedEvent<ClusterEvent> {
+): ChronicleEntry<ClusterEvent> {
   if (event.type !== 'steps') return { at, event };
   const summary = event.batch.summary ?? summaries.get(event.from) ?? null;
   summaries.set(event.from, summary);
@@ -71,10 +71,10 @@ function withoutLeaderChanges(event: ClusterEvent): ClusterEvent {
 }
 
 /**
- * When a facilitator deletes the run, also deletes the seat's records that no screen has open: that of a bot, and those
+ * When a facilitator deletes the run, also deletes the seat's chronicles that no screen has open: that of a bot, and those
  * of earlier groups. Returns a function that stops this.
  */
-export function deleteRecordsWhenOrdered({ session, seat, group }: JoinedRoom): () => void {
+export function deleteChroniclesWhenOrdered({ session, seat, group }: JoinedRoom): () => void {
   return session.listen((event) => {
     if (group || event.type !== 'roomConfig' || !isRunKept(event.before)) return;
     if (!deletesRun(event.roomConfig, event.before?.runDeletions ?? 0)) return;
@@ -83,11 +83,11 @@ export function deleteRecordsWhenOrdered({ session, seat, group }: JoinedRoom): 
   });
 }
 
-export class ClusterRecord {
+export class Chronicle {
   /** Whether it has pieces that an earlier page load has written. */
   hasEarlierPieces = false;
   readonly #session: ScreenSession;
-  readonly #limits: RecordLimits;
+  readonly #limits: ChronicleLimits;
   readonly #storage: MemberStorage;
   /** The number of the newest piece on the disk. */
   readonly #last: DiskValue<number>;
@@ -117,19 +117,20 @@ export class ClusterRecord {
   #isOn = true;
   /** `null` until the disk has answered. */
   #deletions: number | null = null;
-  /** Whether nothing was recorded since the record was deleted. */
+  /** Whether nothing was recorded since the chronicle was deleted. */
   #isErased = false;
   /** The number of the newest piece that was deleted. */
   #erasedUpTo = -1;
 
   constructor(
     { session, seat }: Pick<JoinedRoom, 'session' | 'seat'>,
-    limits: RecordLimits = inputBudgets.record,
+    limits: ChronicleLimits = inputBudgets.chronicle,
   ) {
     const { platform, code, clock } = session;
     this.#session = session;
     this.#limits = limits;
     this.#storage = new MemberStorage({ platform, seat, code });
+    // These keys have the chronicle's earlier name, under which seats have stored it.
     this.#last = this.#storage.onDisk('record-end', integerSchema);
     this.#storedDeletions = this.#storage.onDisk('record-deletions', integerSchema);
     this.#unwritten = this.#storage.inTab('record-end', v.nullable(pieceSchema));
@@ -171,7 +172,7 @@ export class ClusterRecord {
   }
 
   /** Yields all that is kept up to now, oldest first. */
-  async *read(): AsyncGenerator<RecordPart> {
+  async *read(): AsyncGenerator<ChroniclePart> {
     await this.#opened;
     this.#followOrder();
     this.#flush();
@@ -202,7 +203,7 @@ export class ClusterRecord {
     const [last, deletions] = await Promise.all([this.#last.load(), this.#storedDeletions.load()]);
     this.#number = Math.max(last ?? -1, unwritten?.number ?? -1);
     this.hasEarlierPieces = this.#number >= 0 && (await this.#slot(this.#number).load()) !== null;
-    // A new record has nothing that an earlier order could mean.
+    // A new chronicle has nothing that an earlier order could mean.
     const ordered = this.#session.recordings.order?.runDeletions ?? 0;
     this.#deletions = deletions ?? 0;
     if (this.#number < 0) this.#setDeletions(ordered);
@@ -229,7 +230,7 @@ export class ClusterRecord {
 
   /** Any guest may report operations, and must not push the run out of the ring. Their numbers show what is left out. */
   #hasRoomFor(member: MemberId, report: string): boolean {
-    const { burst, perSecond } = inputBudgets.record.operations;
+    const { burst, perSecond } = inputBudgets.chronicle.operations;
     const msOf = (characters: number): number => (1_000 * characters) / perSecond;
     const budget = this.#operationBudgets.getOrCreate(member, () => new RateLimiter(msOf(burst)));
     return budget.trySpend(msOf(report.length), this.#session.clock.now());

@@ -1,23 +1,29 @@
 /**
- * *Save this run*: writes this tab's record and the replicas' recordings into one file (saved-run-format.ts). Only a
+ * *Save this run*: writes this tab's chronicle and the replicas' recordings into one file (saved-run-format.ts). Only a
  * facilitator gets the recordings of other tabs.
  */
 import { strToU8 } from 'fflate';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
-import type { ScreenSession } from '../joined-room.ts';
+import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
+import type { Chronicle } from '#runtime/chronicle/chronicle.ts';
 import { Anonymizer, pseudonymsOf } from './anonymizer.ts';
+import { ChronicleExport } from './chronicle-export.ts';
+import type { ScreenFilter } from './hidden-texts.ts';
 import { RecordingSanitizer, type SanitizedRecording } from './recording-sanitizer.ts';
-import { describeRecordGaps, type SavedRunHeader, type SavedRunLine } from './saved-run-format.ts';
-import type { ReceivedRecordings } from './recording-exchange.ts';
+import {
+  describeChronicleGaps,
+  type SavedRunHeader,
+} from '#runtime/room/recording/saved-run-format.ts';
+import type { ReceivedRecordings } from '#runtime/room/recording/recording-exchange.ts';
 import type { Bytes } from '#runtime/mesh/framing.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
-import { concatChunks, encodeJsonLine, toJsonLine } from './gzip-lines.ts';
+import { concatChunks, encodeJsonLine, toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { gzip } from '#runtime/platform/gzip.ts';
 
 export interface SaveRunProgress {
   readonly step: 'asking' | 'writing' | 'checking';
-  /** How many of the `all` tabs are done; while the record is written, its share of 1. */
+  /** How many of the `all` tabs are done; while the chronicle is written, its share of 1. */
   readonly done: number;
   readonly all: number;
   /** The names of the members whose answers are still awaited. */
@@ -29,7 +35,7 @@ export interface SaveRunOptions {
   readonly anonymous: boolean;
   /** The members who get the first pseudonyms, so that a text beside the run can use the same ones. */
   readonly numberedFirst?: readonly MemberId[];
-  /** The keys and values that stay in an anonymous record. */
+  /** The keys and values that stay in an anonymous chronicle. */
   readonly keptTexts?: ReadonlySet<string>;
   readonly onProgress: (progress: SaveRunProgress) => void;
   /** Cancels the saving, which then rejects. */
@@ -38,37 +44,27 @@ export interface SaveRunOptions {
   readonly hurry?: AbortSignal;
 }
 
-/** The record of the tab that saves. Its other members are complete once `lines` has ended. */
-export interface ExportedRecord {
-  lines(anonymizer: Anonymizer | null): AsyncIterable<{ lines: readonly object[]; share: number }>;
-  readonly gaps: SavedRunHeader['gaps'];
-  readonly omitted: ReadonlySet<SavedRunHeader['omitted'][number]>;
-  /** The members whose names a player needs. */
-  readonly members: ReadonlySet<MemberId>;
-  /** The incarnations of each replica whose steps the record has. */
-  readonly incarnations: ReadonlyMap<MemberId, ReadonlySet<number>>;
-  /** The name that the file may have for `id`, also if that member has left. */
-  nameOf(id: MemberId): string | undefined;
-  /** Whether a line of a recording has something that the facilitator has hidden. */
-  hides(line: SavedRunLine): boolean;
+/** What the screen that saves gives for the file. */
+interface RunSource {
+  readonly session: ScreenSession;
+  readonly chronicle: Chronicle;
+  readonly filter: ScreenFilter;
 }
 
 export interface SavedRun {
   readonly file: Bytes;
   /** The members whose recordings are missing or incomplete, with real names even if the file is anonymous. */
   readonly missing: SavedRunHeader['missing'];
-  /** One sentence for each thing that the record lacks. */
+  /** One sentence for each thing that the chronicle lacks. */
   readonly gaps: readonly string[];
 }
 
 type Why = SavedRunHeader['missing'][number]['why'];
 
-export async function buildSavedRun(
-  session: ScreenSession,
-  record: ExportedRecord,
-  options: SaveRunOptions,
-): Promise<SavedRun> {
+export async function buildSavedRun(source: RunSource, options: SaveRunOptions): Promise<SavedRun> {
+  const { session, filter } = source;
   const { onProgress, signal } = options;
+  const chronicle = new ChronicleExport(source.chronicle, session.moderation, filter);
   const seats = session.run?.membership.members ?? [];
   const voters = session.run?.setting.voters ?? [];
   const numbered = pseudonymsOf([...(options.numberedFirst ?? []), ...voters]);
@@ -79,15 +75,15 @@ export async function buildSavedRun(
     answersTo(session, nameOf, options),
     session.operations.catchUpWithAll(inputBudgets.saving.operationsMsMax),
   ]);
-  const events = await packRecord(record, anonymizer, options);
+  const events = await packChronicle(chronicle, anonymizer, options);
   const sanitizer = new RecordingSanitizer({
     current: () => session.run?.genesis ?? null,
     anonymizer,
-    hides: (line) => record.hides(line),
+    hides: (line) => chronicle.hides(line),
     signal,
   });
   const chunks: Bytes[] = [];
-  const expected = new Set([...seats, ...record.incarnations.keys()]);
+  const expected = new Set([...seats, ...chronicle.incarnations.keys()]);
   const withoutAnswer = session.trustedFacilitators.includes(session.id) ? 'left' : 'unasked';
   const whys = new Map<MemberId, Why | null>([...expected].map((id) => [id, withoutAnswer]));
   for (const [i, [id, answer]] of answers.entries()) {
@@ -95,7 +91,7 @@ export async function buildSavedRun(
     const sender = { id, name: nameOf(id), isSelf: id === session.id };
     const sanitized = await sanitizer.file(sender, answer.packed);
     for (const piece of sanitized.packed) chunks.push(piece);
-    const why = whyMissing(answer, sanitized, record.incarnations.get(id));
+    const why = whyMissing(answer, sanitized, chronicle.incarnations.get(id));
     // Do not report an empty answer from a watcher as missing: only seats are expected to have a recording.
     if (expected.has(id) || answer.packed.byteLength > 0) whys.set(id, why);
   }
@@ -116,26 +112,26 @@ export async function buildSavedRun(
           ? { member: anonymizer.idOf(member), name: numbered(member), why }
           : { member, name, why },
       ),
-    names: [...record.members].flatMap((id) => {
-      const name = anonymizer ? numbered(id) : record.nameOf(id);
+    names: [...chronicle.members].flatMap((id) => {
+      const name = anonymizer ? numbered(id) : chronicle.nameOf(id);
       return name ? [[anonymizer?.idOf(id) ?? id, name] as const] : [];
     }),
     recordBytes: events.reduce((sum, { length }) => sum + length, 0),
-    gaps: record.gaps,
-    omitted: [...record.omitted],
+    gaps: chronicle.gaps,
+    omitted: [...chronicle.omitted],
   };
   const file = await concatChunks([await gzip([encodeJsonLine(head)]), ...events, ...chunks]);
   signal.throwIfAborted();
-  return { file, missing, gaps: describeRecordGaps(head) };
+  return { file, missing, gaps: describeChronicleGaps(head) };
 }
 
-async function packRecord(
-  record: ExportedRecord,
+async function packChronicle(
+  chronicle: ChronicleExport,
   anonymizer: Anonymizer | null,
   { onProgress, signal }: SaveRunOptions,
 ): Promise<Bytes[]> {
   const packed: Bytes[] = [];
-  for await (const { lines, share } of record.lines(anonymizer)) {
+  for await (const { lines, share } of chronicle.lines(anonymizer)) {
     onProgress({ step: 'writing', done: share, all: 1 });
     if (lines.length > 0) packed.push(await gzip([strToU8(lines.map(toJsonLine).join(''))]));
     signal.throwIfAborted();
@@ -180,7 +176,7 @@ async function answersTo(
   return [[self, own], ...answers.sort(([, a], [, b]) => a.packed.length - b.packed.length)];
 }
 
-/** @param seen the member's incarnations that the saver's record has */
+/** @param seen the member's incarnations that the saver's chronicle has */
 function whyMissing(
   { packed, isWhole }: ReceivedRecordings,
   { end, incarnations }: SanitizedRecording,

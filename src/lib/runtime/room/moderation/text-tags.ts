@@ -1,9 +1,12 @@
 /**
  * Tags are placeholders for untrusted text: names, keys and values. A facilitator may hide such text at any time, even
  * in the history, so screens store only tags. A tag is a string that may be joined into a sentence, but never cut. The
- * filter (text-filter.ts) replaces the tags on the way to the components.
+ * screens' filter (text-filter.ts) replaces the tags on the way to the components.
  */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
+
+/** What the filter puts in place of a hidden text. */
+export const hiddenTextPlaceholder = '(hidden)';
 
 /** The delimiters of a tag. They are Unicode noncharacters, which are reserved for a program's internal use. */
 const open = '\ufdd0';

@@ -11,7 +11,7 @@ import type { Bytes } from '#runtime/mesh/framing.ts';
 import { toJsonLine } from '#runtime/room/recording/gzip-lines.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
 import { recordedBytesMax } from '#runtime/room/recording/tab-recordings.ts';
-import { recordingExchangeOf } from './recording-fixtures.ts';
+import { recordingExchangeOf } from '../room/recording-fixtures.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { testSavedRunHeader } from '../replay/saved-run-fixtures.ts';

@@ -14,6 +14,7 @@ import {
   writeKey,
 } from '../../e2e/helpers/room.ts';
 import { expectNodeStatus, readRoomView } from '../../e2e/helpers/screen.ts';
+import { chaptersOn, openTimeline, operationOn } from '../../e2e/helpers/timeline.ts';
 import { firstWorkshopScene } from './first-workshop-scene.ts';
 import { inOneRow, shootAtSize, type ReadmeScene } from './scene.ts';
 import { tabsScene } from './tabs-scene.ts';
@@ -65,10 +66,29 @@ const threeTabs: ReadmeScene = async (context) => {
   return { 'three-tabs.png': await inOneRow(context, shots) };
 };
 
+/** The timeline of a Raft room whose leader has crashed, with the write that waited for the election. */
+const whatHappened: ReadmeScene = async (context) => {
+  const room = await openLobby(context, 4);
+  await startEpoch(room);
+  const old = await waitForLeader(room.tabs);
+  const others = tabsExcept(room.tabs, old);
+  const { page } = others[0];
+  for (const tab of room.tabs) await writeKey(tab.page, 'lunch', 'soup');
+  await press(controlButton(old.page, 'Crash'));
+  await writeKey(page, 'lunch', 'pizza');
+  for (const tab of others) await writeKey(tab.page, 'tea', 'green');
+  await openTimeline(page);
+  await expect(chaptersOn(page)).toContainText(/Outage.*has crashed/s);
+  await press(page.getByRole('button', { name: /put lunch = pizza/ }).first());
+  await expect(operationOn(page)).toContainText('election');
+  return { 'what-happened.png': await shootAtSize(page, 1366, 920) };
+};
+
 export const readmeScenes: Readonly<Record<string, ReadmeScene>> = {
   tabs: tabsScene,
   preview,
   liar,
   'three-tabs': threeTabs,
+  'what-happened': whatHappened,
   'first-workshop': firstWorkshopScene,
 };

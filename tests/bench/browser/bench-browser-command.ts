@@ -105,10 +105,6 @@ const benchmarks = () => [
     .addOption(repeat())
     .action(running((run) => run.measureToolWaits)),
 
-  benchmark('home', 'The first page, while its cluster runs and while it rests')
-    .addOption(repeat())
-    .action(running((run) => run.measureHome)),
-
   benchmark('first-screen', 'A scanned link on a slow phone, until the name can be typed')
     .addOption(repeat())
     .action(running((run) => run.measureFirstScreen)),

@@ -12,7 +12,6 @@ import { benchGroup, groupNames, groupProtocols } from './group.ts';
 import { benchHall, hallPeopleMin, missedTargets } from './hall/bench-hall.ts';
 import { attackNames } from './hall/attacks.ts';
 import { benchHostileKeys, missedHostileTargets } from './hall/bench-hostile.ts';
-import { benchHomePage } from './home.ts';
 import { benchLongLife, type LongLifeOptions } from './long-life.ts';
 import { mediansOf, type BenchRoundOptions, type ResultRow } from './rounds.ts';
 import { timeRoom, timeTools } from './waits.ts';
@@ -161,11 +160,6 @@ export async function* measureRoomWaits(url: string, options: WaitOptions) {
 export async function* measureToolWaits(url: string, { repeat }: Repeated) {
   const done = showRepetitions('tools', 1, repeat);
   yield { of: 'tools', n: 1, row: await mediansOf(() => timeTools(url), { repeat, done }) };
-}
-
-export async function* measureHome(url: string, { repeat }: Repeated) {
-  const done = showRepetitions('first page', 1, repeat);
-  yield { of: 'first page', n: 1, row: await benchHomePage(url, { repeat, done }) };
 }
 
 export async function* measureFirstScreen(url: string, { repeat }: Repeated) {

@@ -8,7 +8,7 @@ interface Benchmark {
 }
 
 /** Each of these leaves out the protocols that `--protocol` does not name. */
-export const protocolBenchmarks = {
+export const benchmarks = {
   commits: {
     summary: 'commits a second of each protocol that signs nothing',
     load: async () => (await import('./commits.ts')).measureCommits,
@@ -28,22 +28,6 @@ export const protocolBenchmarks = {
   watching: {
     summary: 'the processor time of simulated phones in a group that writes by itself',
     load: async () => (await import('../groups/writing-group.ts')).measureWritingGroups,
-  },
-} satisfies Record<string, Benchmark>;
-
-export const benchmarks = {
-  ...protocolBenchmarks,
-  signatures: {
-    summary: 'signing and verifying, in Node and in Chromium',
-    load: async () => (await import('./signatures.ts')).measureSignatures,
-  },
-  certificates: {
-    summary: 'lists of Ed25519 signatures, and BLS aggregates',
-    load: async () => (await import('./certificates.ts')).measureCertificates,
-  },
-  judge: {
-    summary: "the judge on all students' files",
-    load: async () => (await import('./judge.ts')).measureJudge,
   },
 } satisfies Record<string, Benchmark>;
 

@@ -5,8 +5,6 @@ import type { ProtocolName } from '#protocols/registry.ts';
 export interface BenchOptions {
   readonly repeat: number;
   readonly commands: number;
-  /** The judge gets only so many students' files of each kind; by default, all. */
-  readonly files?: number;
   /** For `venue` and `groups`; they have their own defaults. */
   readonly protocol?: readonly ProtocolName[] | undefined;
   readonly seats?: readonly number[];

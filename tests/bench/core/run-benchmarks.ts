@@ -2,7 +2,7 @@
 import { BadArgumentsError, printLine, showProgress } from '#cli/command-support.ts';
 import { parseChoiceOption } from '#cli/options.ts';
 import { protocolNames } from '#protocols/registry.ts';
-import { benchmarks, protocolBenchmarks, type BenchmarkName } from './benchmarks.ts';
+import { benchmarks, type BenchmarkName } from './benchmarks.ts';
 import type { BenchOptions, ResultRow } from './measure.ts';
 import { StreamingTable } from './streaming-table.ts';
 
@@ -19,7 +19,7 @@ export async function runBenchmarks(
   const chosen = protocol?.map((name) => parseChoiceOption('--protocol', name, protocolNames));
   const includes: BenchOptions['includes'] = (name) => chosen?.some((one) => one === name) ?? true;
   const results: Record<string, ResultRow[]> = {};
-  for (const name of names.filter((one) => !chosen || one in protocolBenchmarks)) {
+  for (const name of names) {
     showProgress(name);
     const measure = await benchmarks[name].load();
     const progress = (step: string): void => showProgress(`${name}: ${step}`);

@@ -1,4 +1,4 @@
-/** The judge against students' files. `npm run lab -- bench judge` plays all runs for every file. */
+/** The judge against students' files. `synod judge` plays all runs on the files that `npm run lab -- judge-samples` writes. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { judgeFiles, traceFileRun } from '#features/own-code/judge/judge.ts';

@@ -2,7 +2,6 @@
 import { parseChoiceOption } from '#cli/options.ts';
 import { hasLog } from '#protocols/shared/contract/protocol.ts';
 import { protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
-import { measureCatchUp } from '../../protocols/progress/narrow-link.ts';
 import { seedsIn } from '../../room-simulation/seeds.ts';
 import { RoomFailure } from '../../room-simulation/simulated-room.ts';
 import {
@@ -13,15 +12,9 @@ import {
   longestPastes,
   paste,
   patienceMs,
-  seatLatecomer,
-  stall,
-  unlimitedPastes,
-  writeAfterNeighboursLeft,
   writeByItself,
   writeTimes,
-  writeWithAbsent,
   type ClassSetup,
-  type Pastes,
 } from '../../room-simulation/venue/situations.ts';
 import { median, type BenchOptions, type ResultRow } from '../core/measure.ts';
 
@@ -35,8 +28,6 @@ const writingMs = 20_000;
 const seconds = (ms: number): string =>
   ms === Infinity ? `>${patienceMs / 1_000}` : (ms / 1_000).toFixed(1);
 
-const kB = (bytes: number): string => (bytes / 1_000).toFixed(0);
-
 async function burst(setup: ClassSetup, characters?: number): Promise<Figures> {
   const { ms, isDeposed } = await inClass(setup, (room) =>
     allWrite(room, setup.protocol, characters),
@@ -44,10 +35,10 @@ async function burst(setup: ClassSetup, characters?: number): Promise<Figures> {
   return { 'last answer, s': seconds(ms), 'leader deposed': isDeposed ? 'yes' : 'no' };
 }
 
-function pasting(setup: ClassSetup, pastes: Pastes): Promise<Figures> {
+function pasting(setup: ClassSetup): Promise<Figures> {
   return inClass(setup, async (room) => {
     await letPhoneLead(room);
-    const result = await paste(room, setup.protocol, pastes);
+    const result = await paste(room, setup.protocol, longestPastes());
     return {
       'leader deposed': result.isDeposed ? 'yes' : 'no',
       'write before, ms': result.beforeMs.toFixed(0),
@@ -73,8 +64,7 @@ const situations = {
   'long-values': (setup) => burst(setup, 1_000),
   'no-wasm': (setup) => burst({ ...setup, venue: 'classroom-without-wasm' }),
   relay: (setup) => burst({ ...setup, isRelayed: true }),
-  paste: (setup) => pasting(setup, longestPastes()),
-  'unlimited-paste': (setup) => pasting({ ...setup, commandBytesMax: Infinity }, unlimitedPastes()),
+  paste: pasting,
   crash: (setup) =>
     inClass(setup, async (room) => {
       // Timeouts are random. In a large room, the many draws even that out.
@@ -92,51 +82,11 @@ const situations = {
         times.push(await crashLeader(room, (counts) => messages.push(counts)));
       return { 'median answer, s': seconds(median(times)), ...medianCounts(messages) };
     }),
-  neighbours: (setup) =>
-    inClass(setup, async (room) => {
-      await writeTimes(room, room.founder, 1 + (setup.seed % 3));
-      return { 'first write, s': seconds(await writeAfterNeighboursLeft(room)) };
-    }),
-  absent: (setup) =>
-    inClass(setup, async (room) => {
-      await letPhoneLead(room);
-      const { usual, first, later } = await writeWithAbsent(room, 1 + ((setup.seed - 1) % 3) * 2);
-      return {
-        'usual write, ms': median(usual).toFixed(0),
-        'slowest usual write, ms': Math.max(...usual).toFixed(0),
-        'slowest first write, s': seconds(Math.max(...first)),
-        'later write, ms': median(later).toFixed(0),
-        'slowest later write, ms': Math.max(...later).toFixed(0),
-      };
-    }),
-  async stall(setup) {
-    const { channelsMs, answerMs } = await inClass(setup, (room) => stall(room, 3_000));
-    return { 'end to last channel, s': seconds(channelsMs), 'end to answer, s': seconds(answerMs) };
-  },
   async writing(setup) {
     const { protocol, rest } = await inClass(setup, (room) => writeByItself(room, writingMs));
     return {
       'protocol, kB/s': (protocol.bytes / writingMs).toFixed(0),
       'all else, kB/s': (rest.bytes / writingMs).toFixed(0),
-    };
-  },
-  async latecomer(setup) {
-    const others = { ...setup, seats: setup.seats - 1, commandBytesMax: Infinity };
-    const late = await inClass(others, (room) => seatLatecomer(room, setup.protocol));
-    return {
-      'has the store, s': seconds(late.startMs),
-      'first answer, s': seconds(late.answerMs),
-      'received, kB': kB(late.bytes),
-    };
-  },
-  'catch-up'(setup) {
-    const missed = { ...setup, writes: 100, characters: 8 };
-    const fast = measureCatchUp(missed, Infinity);
-    const narrow = measureCatchUp(missed, 100);
-    return {
-      'fast link, kB': kB(fast.bytes),
-      'at 100 kB/s, kB': kB(narrow.bytes),
-      'at 100 kB/s, s': seconds(narrow.ms),
     };
   },
 } satisfies Record<string, (setup: ClassSetup) => Figures | Promise<Figures>>;
@@ -148,9 +98,6 @@ const situationNames = Object.keys(situations) as SituationName[];
 /** The sizes of the rooms, where they are not 7 and 25. */
 const seatsBySituation: Partial<Record<SituationName, readonly number[]>> = {
   paste: [13, 25],
-  'unlimited-paste': [13],
-  absent: [13, 25],
-  neighbours: [13, 25],
   crash: [7, 13, 25],
 };
 
@@ -190,8 +137,8 @@ export async function* measureVenue(options: BenchOptions): AsyncGenerator<Resul
     parseChoiceOption('--situations', name, situationNames),
   );
   for (const situation of chosen ?? situationNames) {
-    const usual = situation === 'catch-up' ? protocolsWithLog : mainProtocols;
-    const protocols = options.protocol?.filter((name) => protocolsWithLog.includes(name)) ?? usual;
+    const protocols =
+      options.protocol?.filter((name) => protocolsWithLog.includes(name)) ?? mainProtocols;
     for (const protocol of protocols) {
       for (const seats of options.seats ?? seatsBySituation[situation] ?? [7, 25])
         yield* rowsOf(situation, { protocol, seats }, options);

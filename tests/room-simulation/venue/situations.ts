@@ -6,7 +6,6 @@ import type { TreeSummary } from '#protocols/hotstuff/summary.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { median } from '../../bench/core/measure.ts';
-import { epochChoiceOf } from '../fuzzer/acts/facilitator.ts';
 import type { Person } from '../person.ts';
 import { RoomFailure, SimulatedRoom } from '../simulated-room.ts';
 import { countMessages, measureTraffic, type Traffic } from '../traffic.ts';
@@ -258,34 +257,6 @@ export async function stall(room: SimulatedRoom, ms: number) {
   return { channelsMs, answerMs };
 }
 
-/**
- * Three people fill the store with 200 kB. A latecomer with 100 kB/s gets a seat in the next epoch, and writes as soon as
- * the replica runs. Both times count from the moment at which the latecomer learns of that epoch. The room's limit on
- * commands must be lifted.
- */
-export async function seatLatecomer(room: SimulatedRoom, protocol: ProtocolName) {
-  for (let i = 0; i < 20; i++) {
-    const writer = room.people[i % 3] as Person;
-    await lastAnswerTo(room, [
-      submit(room, writer, { op: 'put', key: `k${i}`, value: randomText(i, 10_000) }),
-    ]);
-  }
-  const late = room.invite({ link: { upKBps: 100, downKBps: 100 } });
-  await room.pass(2 * settleMs);
-  const { view } = room.founder;
-  const choice = view && epochChoiceOf(view, protocol, 'carried');
-  if (!choice) throw new RoomFailure('outside', 'the founder cannot change the cluster');
-  void room.facilitatorActions.newEpoch(choice);
-  await room.until(patienceMs, () => sessionOf(late).run?.genesis.epoch === 2);
-  const began = room.now;
-  const received = (): number => late.device.downlink?.bytes ?? 0;
-  const receivedBefore = received();
-  const runs = () => [...late.device.replicas].some((replica) => replica.inspect()?.read('k0'));
-  const startMs = (await room.until(patienceMs, runs)) ? room.now - began : Infinity;
-  const answerMs = (await lastAnswerTo(room, [submit(room, late)])) - began;
-  return { startMs, answerMs, bytes: received() - receivedBefore };
-}
-
 /** The times of `count` short writes, one after the other. */
 export async function writeTimes(
   room: SimulatedRoom,
@@ -311,16 +282,6 @@ function phonesAfterLeader(room: SimulatedRoom): Person[] {
 }
 
 const aSixthOf = ({ people }: SimulatedRoom): number => Math.round(people.length / 6);
-
-/** The room rests, and the leader's next neighbours pause: a sixth of the replicas. Resolves to the time of a write. */
-export async function writeAfterNeighboursLeft(room: SimulatedRoom): Promise<number> {
-  await room.pass(2_000);
-  const phones = phonesAfterLeader(room);
-  for (const person of phones.slice(0, aSixthOf(room)))
-    sessionOf(person).controls.perform({ type: 'pause' });
-  const began = room.now;
-  return (await lastAnswerTo(room, [submit(room, phones.at(-1) as Person)])) - began;
-}
 
 /**
  * A sixth of the replicas pause: the phones at every `step`-th seat after the leader's. Resolves to the times of writes:

@@ -1,5 +1,11 @@
 /** `synod simulate`: runs the simulator over many seeds, or plays one script. */
-import { ensureWritable, printLine, showProgress, writeOutputFile } from './command-support.ts';
+import {
+  ensureWritable,
+  printLine,
+  printWarning,
+  showProgress,
+  writeOutputFile,
+} from './command-support.ts';
 import {
   resolveSimulateArguments,
   runOptionsOf,
@@ -15,7 +21,7 @@ import {
 } from './simulation/campaign-report.ts';
 import { describeWrittenHistory, writeHistoryFile } from './simulation/history-file.ts';
 import { runScriptWithinBudget } from './simulation/script-file.ts';
-import { withEndDigest } from '#runtime/simulator/scripts/end-digest.ts';
+import { noDigestNote, withEndDigest } from '#runtime/simulator/scripts/end-digest.ts';
 import type { RunSummary } from '#runtime/simulator/summary.ts';
 
 /** Runs the simulation, writes the requested files, prints the report, and returns the exit status. */
@@ -48,7 +54,12 @@ async function simulate(
 ): Promise<{ readonly summaries: readonly RunSummary[]; readonly cpu: number }> {
   const { plan, played, seconds } = args;
   const options = runOptionsOf(args);
-  if (played) return { summaries: [await runScriptWithinBudget(options, played, seconds)], cpu: 0 };
+  if (played) {
+    const summary = await runScriptWithinBudget(options, played, seconds);
+    // With `--bug`, nobody expects the run to be as before.
+    if (!played.endDigest && !given.bug) printWarning(noDigestNote);
+    return { summaries: [summary], cpu: 0 };
+  }
   showProgress(`seeds ${plan.seeds.join('..')}`);
   const result =
     given.jobs === 1 || isOneBatch(plan)

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import { runSimulateCommand } from '#cli/simulate.ts';
 import type { SimulateOptions } from '#cli/simulation/arguments.ts';
-import { otherEndWarning } from '#runtime/simulator/scripts/end-digest.ts';
+import { noDigestNote, otherEndWarning } from '#runtime/simulator/scripts/end-digest.ts';
 import type { StoredScript } from '#runtime/simulator/scripts/script-check.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { parseSynodArgs } from './parse-command-line.ts';
@@ -44,12 +44,12 @@ test('a found script has a digest, and warns only if it ends otherwise', async (
   });
 });
 
-test('a failing script of 0.6.0 gives no warning, and is printed with a digest', async () => {
+test('a failing script of 0.6.0 says that it has no digest, and is printed with one', async () => {
   const { output, warnings } = await simulate(
     '--script',
     'tests/formats/0.6.0-scripts/raft-bug.script',
   );
-  expect(warnings).toBe('');
+  expect(warnings).toBe(noDigestNote);
   expect(output).toMatch(/"endDigest":"[0-9a-f]{16}"/);
 });
 

@@ -3,6 +3,9 @@ import type { Page } from '@playwright/test';
 import { codeSkeletonOf } from '#features/own-code/ui/code/course/skeleton.ts';
 import { whoTakesOverLesson } from '#features/workshop/lessons/content/crashes/who-takes-over.ts';
 import { families, type ProtocolName } from '#protocols/registry.ts';
+import type { Script } from '#protocols/shared/checking/schedule.ts';
+import { protocolOfScript } from '#ui/screens/alone/script/script-text.ts';
+import { withEndDigest } from '#runtime/simulator/scripts/end-digest.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { runningClusterSetup, loadScenario } from '#ui/screens/alone/setups/scenarios.ts';
 import { controlReplica } from '../e2e/helpers/alone.ts';
@@ -33,8 +36,12 @@ async function open(page: Page, address: string, text: string | RegExp): Promise
 
 /** Shows what *Try alone* opens with, standing still. */
 async function openAlone(page: Page, protocol: ProtocolName): Promise<void> {
-  const link = scriptLinkOf(runningClusterSetup(protocol).scenario.script);
-  await open(page, link ?? '', 'More faults');
+  await openScript(page, runningClusterSetup(protocol).scenario.script);
+}
+
+async function openScript(page: Page, script: Script): Promise<void> {
+  const stored = await withEndDigest(script, await protocolOfScript(script).harness());
+  await open(page, scriptLinkOf(stored) ?? '', 'More faults');
 }
 
 async function openScenario(page: Page, path: string): Promise<void> {
@@ -183,7 +190,7 @@ const disks: ScreenshotTour = async (context, screenshotter) => {
   const { script } = (await loadScenario('raft', 'lying-disk')).scenario;
   for (const [name, until] of Object.entries({ kept: 290, lost: 390, fork: 690 })) {
     const steps = script.steps.filter(({ at }) => at <= until);
-    await open(page, scriptLinkOf({ ...script, steps, until }) ?? '', 'More faults');
+    await openScript(page, { ...script, steps, until });
     await controlReplica(page, 'S2');
     await screenshotter.screen(page, `disk-${name}`);
   }

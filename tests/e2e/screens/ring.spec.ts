@@ -64,6 +64,12 @@ function findOverlaps(ring: Element): string[] {
   });
 }
 
+/** The script has no digest, so this closes the note that says so. */
+async function openRun(page: Page, script: Script): Promise<void> {
+  await page.goto(`/${present(scriptLinkOf(script))}`);
+  await press(page.getByRole('status', { name: 'A note' }).getByRole('button'));
+}
+
 async function expectNoOverlaps(page: Page, replicas: number): Promise<void> {
   for (const viewport of [phone, laptop]) {
     await page.setViewportSize(viewport);
@@ -87,7 +93,7 @@ for (const replicas of [3, 7, 16, 31]) {
   test(`no labels overlap with ${replicas} replicas, also in a partition`, async ({ page }) => {
     for (const names of [longNames, ['Ana']]) {
       await page.goto('about:blank');
-      await page.goto(`/${present(scriptLinkOf(troubledRun(replicas, names)))}`);
+      await openRun(page, troubledRun(replicas, names));
       await expectNodeStatus(page, present(names[0]), /lying/);
       await expectNoOverlaps(page, replicas);
       await press(buttonNamed(page, 'Partition'));
@@ -101,7 +107,7 @@ test('where names do not fit, the ring shows distinct initials, and the name on 
   page,
 }) => {
   await page.setViewportSize(phone);
-  await page.goto(`/${present(scriptLinkOf(troubledRun(31, ['Anna', 'Anton'])))}`);
+  await openRun(page, troubledRun(31, ['Anna', 'Anton']));
   const initials = ringOf(page).locator('.body b');
   await expect(initials).toHaveCount(31);
   expect(new Set(await initials.allTextContents()).size).toBe(31);
@@ -119,7 +125,7 @@ const expectSides = (page: Page, ...headings: string[]): Promise<void> =>
 async function openPartition(page: Page): Promise<void> {
   const script = { ...troubledRun(5, ['Ana', 'Ben', 'Eva', 'Ida', 'Leo']), steps: [] };
   await page.setViewportSize(laptop);
-  await page.goto(`/${present(scriptLinkOf(script))}`);
+  await openRun(page, script);
   await press(buttonNamed(page, 'Partition'));
   await expectSides(page, '1 of 5: must wait', '4 of 5: goes on');
 }

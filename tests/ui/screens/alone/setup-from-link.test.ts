@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { figureEight } from '#protocols/raft/faults/schedules.ts';
 import { protocolNamed } from '#protocols/registry.ts';
-import { otherEndWarning, withEndDigest } from '#runtime/simulator/scripts/end-digest.ts';
+import {
+  noDigestNote,
+  otherEndWarning,
+  withEndDigest,
+} from '#runtime/simulator/scripts/end-digest.ts';
 import type { StoredScript } from '#runtime/simulator/scripts/script-check.ts';
 import { scriptLinkOf } from '#runtime/simulator/scripts/script-link.ts';
 import { setupFromLink } from '#ui/screens/alone/setups/scenarios.ts';
@@ -23,22 +27,22 @@ describe('a link', () => {
 
   test('opens from format 8 on, and is refused before', async () => {
     await expect(setupFromLink('7.3', code)).rejects.toThrow('from an older version');
-    for (const other of ['8.1', '9.99', '10.1']) {
+    for (const other of ['8.1', '9.99', '9', '10']) {
       expect((await setupFromLink(other, code)).scenario.script).toEqual(figureEight);
     }
   });
 
-  test('warns only if its script ends otherwise than its digest says', async () => {
+  test('says so if its script has no digest, or ends otherwise than that says', async () => {
     async function problemOf(script: StoredScript): Promise<string> {
       const cluster = new SimulatedCluster();
       await cluster.open(setupFromLink(...partsOf(script)));
       cluster.close();
-      return cluster.problem;
+      return cluster.problem + cluster.note;
     }
     const harness = await protocolNamed('raft').harness();
     // The steps go on after this moment, as in a link to the past of a branch.
     const shared = await withEndDigest({ ...figureEight, until: figureEight.until >> 1 }, harness);
-    expect(await problemOf(figureEight)).toBe('');
+    expect(await problemOf(figureEight)).toBe(noDigestNote);
     expect(await problemOf(shared)).toBe('');
     expect(await problemOf((await playTimeline(figureEight)).storedScript)).toBe('');
     const steps = shared.steps.filter(({ type }) => type !== 'request');

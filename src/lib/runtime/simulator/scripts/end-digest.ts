@@ -13,6 +13,8 @@ import type { StoredScript } from './script-check.ts';
 
 export const otherEndWarning =
   'This version of Synod plays the script differently: the run does not end as it did when it was shared.';
+export const noDigestNote =
+  'The script has no digest of its end, so Synod cannot tell whether it plays as before.';
 
 /** A text counts by its beginning and its length, so that a script with long values cannot make the digest slow. */
 const outlineOf = (text: string | null) => text && [text.slice(0, 64), text.length];

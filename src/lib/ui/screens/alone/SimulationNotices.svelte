@@ -58,6 +58,14 @@
 
 {#if cluster.problem !== ''}
   <Note text={cluster.problem} label="A problem" icon="warning" tone="fail" />
+{:else if cluster.note !== ''}
+  <Note
+    text={cluster.note}
+    label="A note"
+    icon="warning"
+    tone="unknown"
+    action={{ label: 'Close', onPress: () => (cluster.note = '') }}
+  />
 {/if}
 <div class="choices">
   <ScenarioStops {cluster} />

@@ -50,6 +50,8 @@ export interface SimulationSetup {
   readonly machine?: number;
   /** A warning to show when the cluster opens. */
   readonly warning?: string;
+  /** Like `warning`, but nothing is known to be wrong, and the person can close it. */
+  readonly note?: string;
   /** The digest that the script's end had when it was shared. If it has another now, the cluster warns. */
   readonly endDigest?: string | undefined;
   /** The view that shows what the link is about. */
@@ -104,6 +106,7 @@ export class SimulatedCluster {
   /** The progress of the running long computation, from 0 to 1; `null` if none is running. */
   progress = $state<number | null>(null);
   problem = $state('');
+  note = $state('');
   /** Resumes an untrusted script that was paused for exceeding its time budget; `null` if none is paused. */
   resumeWork = $state.raw<(() => void) | null>(null);
   /** The partitions that the user has made, oldest first. */
@@ -195,7 +198,16 @@ export class SimulatedCluster {
   /** Starts a new epoch from `setup`. Before the first epoch has started, only `progress` and `problem` may be read. */
   open(setup: SimulationSetup | Promise<SimulationSetup>): Promise<void> {
     return this.#change(async () => {
-      const { scenario, at, machine, warning = '', endDigest, view, check } = await setup;
+      const {
+        scenario,
+        at,
+        machine,
+        warning = '',
+        note = '',
+        endDigest,
+        view,
+        check,
+      } = await setup;
       const { script, versions } = scenario;
       await check?.({ signal: this.#work.signal, onProgress: (share) => (this.progress = share) });
       const timeline = await this.#simulate(
@@ -221,6 +233,7 @@ export class SimulatedCluster {
       this.isByHand = this.frame.isFrozen && !scenario.showsPicture;
       this.isDeskOpen = this.isByHand || lastAtDesk !== undefined;
       this.problem = endsOtherwise(timeline, endDigest) ? otherEndWarning : warning;
+      this.note = note;
       if (at === 'running') this.timeTravel.toggle();
     });
   }

@@ -11,6 +11,7 @@ import {
 } from '#protocols/shared/checking/schedule.ts';
 import { familyOf, protocolNamed, protocolNames, type ProtocolName } from '#protocols/registry.ts';
 import { jobThreadOf } from '#runtime/budget/supervisor.ts';
+import { noDigestNote } from '#runtime/simulator/scripts/end-digest.ts';
 import { parseScriptLink } from '#runtime/simulator/scripts/script-link.ts';
 import { checkContinuedScript } from '#runtime/simulator/scripts/dry-run.ts';
 import type { StoreView } from '#ui/cluster/model/stage-picture.ts';
@@ -100,6 +101,7 @@ export async function setupFromLink(version: string, code: string): Promise<Simu
     scenario: { ...scenarioOf(script), ...(versions && { ...origin, script, versions }) },
     at: 'end',
     endDigest,
+    note: endDigest ? '' : noDigestNote,
     view,
     check: (supervision) =>
       checkContinuedScript(

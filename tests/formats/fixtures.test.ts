@@ -33,9 +33,7 @@ const pinnedVersions: Record<keyof typeof storedFormats, () => number[]> = {
     versionsIn('.run.gz', (path) => versionInFirstLine(gunzipSync(readFixture(path)))),
   transcript: () => versionsIn('.ndjson', (path) => versionInFirstLine(readFixture(path))),
   scriptLink: () =>
-    versionsIn('.link', (path) =>
-      Number(/^#\/run\/(\d+)\./.exec(readFixture(path).toString())?.[1]),
-    ),
+    versionsIn('.link', (path) => Number(/^#\/run\/(\d+)/.exec(readFixture(path).toString())?.[1])),
 };
 
 test.each(Object.keys(storedFormats) as (keyof typeof storedFormats)[])(

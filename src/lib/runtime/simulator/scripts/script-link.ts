@@ -1,5 +1,4 @@
 /** Encodes a script in a URL, so that it can be shared and played in any browser. */
-import { protocolNamed, type ProtocolName } from '#protocols/registry.ts';
 import { encodeLinkPayload, decodeLinkPayload } from '#runtime/budget/link-payload.ts';
 import { formatVersionProblem, storedFormats } from '#runtime/version/formats.ts';
 import {
@@ -14,10 +13,7 @@ const damaged = 'The link is incomplete or damaged.';
 /** The URL fragment for `script`; `null` if the script exceeds the limits of a link. */
 export function scriptLinkOf(script: StoredScript): string | null {
   const code = scriptProblem(script) === null ? encodeLinkPayload(JSON.stringify(script)) : null;
-  if (!code) return null;
-  // Without the protocol's version, a page of 0.6.0 would call the link damaged instead of newer.
-  const { version } = protocolNamed(script.protocol as ProtocolName);
-  return `#/run/${storedFormats.scriptLink.version}.${version}/${code}`;
+  return code ? `#/run/${storedFormats.scriptLink.version}/${code}` : null;
 }
 
 /**
@@ -25,7 +21,8 @@ export function scriptLinkOf(script: StoredScript): string | null {
  * @throws an error that says why the link cannot be played
  */
 export function parseScriptLink(version: string, code: string): ParsedScript {
-  if (!/^\d{1,6}\.\d{1,6}$/.test(version)) throw new Error(damaged);
+  // Links up to 0.7.0 have a second number, which means nothing.
+  if (!/^\d{1,6}(\.\d{1,6})?$/.test(version)) throw new Error(damaged);
   const format = Number.parseInt(version, 10);
   const problem = formatVersionProblem(storedFormats.scriptLink, format);
   // In an older format, steps had other meanings. A newer link plays if its script has today's form.

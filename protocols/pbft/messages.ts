@@ -190,10 +190,6 @@ export const complaintSchema = v.strictObject({
 
 export const complaintsSchema = perVoterListSchema(signedSchema(complaintSchema));
 
-// The simulator picks message types by their place in this list, so another order would change the run of a seed.
-const [checkpointMessageSchema, requestSchema, stableMessageSchema, ...transferSchemas] =
-  slotMessageSchemas;
-
 export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('type', [
   v.strictObject({
     type: v.literal('PRE-PREPARE'),
@@ -202,20 +198,17 @@ export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('t
   }),
   v.strictObject({ type: v.literal('PREPARE'), statement: signedSchema(prepareSchema) }),
   v.strictObject({ type: v.literal('COMMIT'), statement: signedSchema(commitSchema) }),
-  checkpointMessageSchema,
   v.strictObject({
     type: v.literal('VIEW-CHANGE'),
     statement: signedSchema(viewChangeSchema),
     complaints: v.exactOptional(complaintsSchema),
   }),
   v.strictObject({ type: v.literal('NEW-VIEW'), statement: signedSchema(newViewSchema) }),
-  requestSchema,
   v.strictObject({
     type: v.literal('DECIDED'),
     batch: batchSchema,
     commits: perVoterListSchema(signedSchema(commitSchema)),
   }),
-  stableMessageSchema,
   v.strictObject({ type: v.literal('BATCH'), n: sequenceSchema, batch: batchSchema }),
   v.strictObject({
     type: v.literal('STATUS'),
@@ -230,6 +223,6 @@ export const messageSchema: v.GenericSchema<unknown, PbftMessage> = v.variant('t
     complains: v.exactOptional(v.literal(true)),
   }),
   v.strictObject({ type: v.literal('FETCH-BATCH'), n: sequenceSchema, digest: digestSchema }),
-  ...transferSchemas,
   v.strictObject({ type: v.literal('COMPLAINT'), statement: signedSchema(complaintSchema) }),
+  ...slotMessageSchemas,
 ]);

@@ -27,7 +27,6 @@ export function doubleVoteLie<M, S, N>(
     needsOwnVote: true,
     forecast: () => 'Only one of them counts. A replica that gets both convicts you.',
     convictedBy,
-    isSkippedByRandomRuns: true,
     begin(behaviour, liar) {
       const victims = victimsOf(behaviour, liar);
       return (event, step) =>

@@ -67,7 +67,6 @@ const commonCard = {
   attacks: 'proposals',
   title: 'Tell the others two different things',
   targetsHalf: true,
-  isSkippedByRandomRuns: true,
 } as const;
 
 /**

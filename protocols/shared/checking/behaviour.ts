@@ -196,7 +196,5 @@ export interface BehaviourKind<M, S, N> {
   readonly needsSignatures?: true;
   /** Set if some replica must still get the honest messages. By default the menu then targets half of the others. */
   readonly targetsHalf?: true;
-  /** Set if random runs never choose this lie. A longer list to choose from would change the runs of all recorded seeds. */
-  readonly isSkippedByRandomRuns?: true;
   begin(behaviour: Behaviour, liar: LiarContext<M, S, N>): Lie<M, N>;
 }

@@ -82,7 +82,7 @@ export function formatCampaignReport(
     ),
     '  Faults that happened:',
     ...faultLines(summaries),
-    ...summaries.flatMap(forensicLines),
+    ...summaries.flatMap((summary) => forensicLines(args.harness, summary)),
     ...summaries
       .flatMap(({ failures }) => failures)
       .flatMap((failure) => failureLines(args, failure)),
@@ -143,7 +143,7 @@ function faultLines(summaries: readonly RunSummary[]): string[] {
   });
 }
 
-function forensicLines(summary: RunSummary): string[] {
+function forensicLines({ behaviours }: AnyHarness, summary: RunSummary): string[] {
   const { nodes, liars, lies, evidence, convicted, framed, forks, forksAcross } = summary;
   if (liars === 0) return [];
   const listed = (counts: Readonly<Record<string, number>>): string =>
@@ -153,6 +153,9 @@ function forensicLines(summary: RunSummary): string[] {
       .join(', ') || 'none';
   return [
     `  ${nodes} nodes: ${liars} runs with liars; lies: ${listed(lies)}`,
+    ...behaviours
+      .filter(({ tellsWords }) => tellsWords)
+      .map(({ id }) => `    the two-word lie (${id}): ${lies[id] ?? 0} messages`),
     `    evidence: ${listed(evidence)}; convicted: ${convicted}, honest convicted: ${framed}`,
     `    forks: ${forks.liars + forks['cannot tell']}, ${forksAcross} of them across two views; ` +
       `the evidence named the liars in ${forks.liars}`,

@@ -63,7 +63,7 @@ export function drawCoreRun(harness: AnyHarness, seed: number, isMain: boolean):
     mode !== 'busy' && protocol.readModes(switches).includes('lease') && random.chance(333);
   if (!hasLeases) return { ...run, liars: 'tolerated', tactics: 'drawn' };
   const others = drawTactics(seed, { harness, switches, isHealed: mode !== 'safety' });
-  return { ...run, liars: 'tolerated', tactics: [...new Set(['lease' as const, ...others])] };
+  return { ...run, liars: 'tolerated', tactics: ['lease', ...others] };
 }
 
 /** Each of these tactics joins the liars' own in one of ten runs. */

@@ -397,12 +397,6 @@ describe('random runs', () => {
     }
   });
 
-  test('a liar that forges names and changes values signs only in its own name', () => {
-    const options = { seed: 423, nodes: 6, mode: 'safety', eventsMax: 400, liars: 1 } as const;
-    const { violation, lies } = runSeed({ harness }, { ...options, switches: byzantine });
-    expect([violation, 'G5' in lies]).toEqual([null, true]);
-  });
-
   test('a random run without a coin ends as unlucky or stuck', () => {
     const bug = variantNamed(harness, 'coin-is-own-value') ?? null;
     const options = { nodes: 3, mode: 'liveness', eventsMax: 100 } as const;

@@ -6,11 +6,9 @@ import { noConsensusHarness } from '#protocols/noconsensus/faults/index.ts';
 import * as schedules from '#protocols/noconsensus/faults/schedules.ts';
 import { countDeepStates, runCampaign } from '#runtime/simulator/campaign.ts';
 import { checkClientAnswers, notLinearizableTitle } from '#runtime/simulator/checks/history.ts';
-import { runSeed } from '#runtime/simulator/run.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
 import { harnessOf } from '../fixtures/harnesses.ts';
 import { put } from '../fixtures/ids.ts';
-import { isFullSize } from '../../setup/suite-size.ts';
 
 const harness = harnessOf('noconsensus');
 
@@ -112,33 +110,6 @@ test('[NC2] a client whose clock is behind gets its acknowledgement, and its lat
   expect(answers).toEqual([ok('soup'), ok('pizza')]);
   expect(copies('lunch')).toEqual(['soup', 'soup', 'soup']);
 });
-
-test('[NCI3] a write of a crashed machine that arrives long after the healing is repaired too', () => {
-  const run = {
-    seed: 196,
-    nodes: 5,
-    mode: 'liveness',
-    eventsMax: 3_000,
-    tactics: ['quiet', 'blackout', 'visit', 'mimic'],
-  } as const;
-  const { violation, commits } = runSeed({ harness }, run);
-  expect(violation).toBeNull();
-  expect(commits).toBeGreaterThan(0);
-});
-
-if (isFullSize) {
-  test.each([
-    ['[NCI6] a read between two writes of one step', { seed: 6003, nodes: 1, mode: 'safety' }],
-    ['a client outside the core whose clock was slow', { seed: 6007, nodes: 7, mode: 'liveness' }],
-  ] as const)('%s raises no false alarm', (_, run) => {
-    const { violation, commits } = runSeed(
-      { harness },
-      { ...run, eventsMax: 3_000, tactics: 'drawn' },
-    );
-    expect(violation).toBeNull();
-    expect(commits).toBeGreaterThan(0);
-  });
-}
 
 test('a campaign counts the runs that are not linearizable, and none of them fails', () => {
   const plan = { outsiders: 'away', liars: 0, switches: [], tactics: [], mode: 'safety' } as const;

@@ -17,11 +17,9 @@ interface EveryLieOptions {
   readonly events: number;
 }
 
-/** The harness with only this lie on its menu. Seeds draw it, also if they skip it on the whole menu. */
+/** The harness with only this lie on its menu. */
 export function harnessWithOnlyLie(what: string, harness: AnyHarness): AnyHarness {
-  const behaviours = harness.behaviours
-    .filter(({ id }) => id === what)
-    .map(({ isSkippedByRandomRuns: _isSkipped, ...lie }) => lie);
+  const behaviours = harness.behaviours.filter(({ id }) => id === what);
   return { ...harness, lieCombos: [], behaviours };
 }
 

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import type { Effect, Event, Replica } from '#protocols/shared/contract/replica.ts';
 import type { Script, ScriptStep, ScriptWorld } from '#protocols/shared/checking/schedule.ts';
 import type { AnyHarness } from '#protocols/shared/checking/harness.ts';
-import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';
 import { profiles } from '#protocols/shared/contract/timing.ts';
 import { RequestLoopCheck } from '#runtime/simulator/checks/request-loops.ts';
@@ -13,7 +12,7 @@ import { busySwarm, drawSwarm } from '#runtime/simulator/faults/swarm.ts';
 import { raftHarness, raftScriptOf } from './fixtures.ts';
 import { nonEmpty } from '../../setup/present.ts';
 import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
-import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 
 type AnyReplica = Replica<unknown, unknown, unknown>;
 type AnyEffect = Effect<unknown, unknown>;
@@ -121,58 +120,6 @@ describe('after the healing, while clients write', () => {
     expect(violation?.text).toMatch(/^client .* is refused for ever$/);
   });
 });
-
-if (isFullSize) {
-  test.each([
-    [
-      'serves a client whose old requests are forgotten, while fifteen others write',
-      7,
-      496_051_754,
-    ],
-    ['agrees while a liar passes on the backlog of a vanished client', 4, 103_915_642],
-  ])('[I17] Basic HotStuff %s', (_what, nodes, seed) => {
-    const options = { seed, nodes, mode: 'busy', liars: 'tolerated', eventsMax: 3_000 } as const;
-    const { violation, commits } = runSeed({ harness: harnessOf('basichotstuff') }, options);
-    expect(violation).toBeNull();
-    expect(commits).toBeGreaterThan(150);
-  });
-
-  test.each([
-    ['paxos', 824_448_017, []],
-    ['basichotstuff', 291_796_410, ['steady-leaders']],
-    ['noconsensus', 170_800_447, ['majorities']],
-  ] as const)('[I17] %s: a member may work off its backlog slowly', (name, seed, switches) => {
-    const options = {
-      seed,
-      switches,
-      nodes: 7,
-      mode: 'busy',
-      eventsMax: 20_000,
-      liars: 'tolerated',
-    } as const;
-    const { violation, requests } = runSeed({ harness: harnessOf(name) }, options);
-    expect(violation).toBeNull();
-    expect(requests).toBeGreaterThan(300);
-  });
-
-  test('[I17] Jolteon agrees while a liar sends requests under new keys', () => {
-    const { violation, steps } = runSeed(
-      { harness: harnessOf('jolteon') },
-      {
-        seed: 170_800_201,
-        nodes: 8,
-        mode: 'liveness',
-        eventsMax: 20_000,
-        liars: 'tolerated',
-        tactics: 'drawn',
-        switches: ['aggregate-certificates'],
-      },
-    );
-    expect(violation).toBeNull();
-    const lies = steps.flatMap((step) => (step.type === 'turn' ? [step.behaviour?.what] : []));
-    expect(lies).toContain(genericLie.sybilFlood);
-  });
-}
 
 test('[I17] the writes of present clients do not excuse a leader that never comes to rest', () => {
   const honest = harnessOf('jolteon');

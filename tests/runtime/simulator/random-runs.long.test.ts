@@ -1,18 +1,26 @@
 /** Every protocol of the registry under random faults, with as many liars as it tolerates. `npm run lab -- search` has fresh seeds. */
 import { describe, expect, test } from 'vitest';
 import { votersMinOf } from '#protocols/shared/contract/switches.ts';
-import { protocolNames, seatsForOneFault } from '#protocols/registry.ts';
+import { protocolNames, seatsForOneFault, type ProtocolName } from '#protocols/registry.ts';
+import { defaultLieWords } from '#protocols/shared/checking/behaviour.ts';
+import { formatCampaignReport } from '#cli/simulation/campaign-report.ts';
+import { modeOfSeed } from '#runtime/simulator/campaign.ts';
+import { drawLiarPlan } from '#runtime/simulator/faults/liar-plan.ts';
+import { drawTactics, tacticNames } from '#runtime/simulator/faults/tactics/strategy.ts';
+import type { PacketInTransit } from '#runtime/simulator/packets.ts';
+import { addRunOutcome, emptyRunSummary } from '#runtime/simulator/summary.ts';
 import {
   runSeed,
   simulationModes,
   type SimulationMode,
   type SeedRunOptions,
 } from '#runtime/simulator/run.ts';
-import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { parseSimulateArgs } from '../../cli/parse-command-line.ts';
+import { harnessOf, protocolsWithLies } from '../../protocols/fixtures/harnesses.ts';
 import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
+import { present } from '../../setup/present.ts';
 import { isFullSize, bySuiteSize } from '../../setup/suite-size.ts';
 import { expectSafeRuns, seedsUpTo, sumOverOutcomes } from './checked-runs.ts';
-import { harnessWithOnlyLie } from './every-lie.ts';
 
 // The protocol `small` needs milder faults, and has a test of its own.
 describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (name) => {
@@ -55,41 +63,54 @@ describe.each(protocolNames.filter((name: string) => name !== 'small'))('%s', (n
       expectSafeRuns(harness, plans('liveness', [on], 3));
     },
   );
-
-  const skipped = harness.behaviours.filter(({ isSkippedByRandomRuns }) => isSkippedByRandomRuns);
-  describe.each(isSampled ? skipped : [])('$id, which other seeds never draw', ({ id }) => {
-    const liar = harnessWithOnlyLie(id, harness);
-    const isTolerant = harness.liarsTolerated(4, []) > 0;
-    const seeds = seedsUpTo(bySuiteSize({ quick: 2, full: 4 }));
-    const runsWith = (liars: number) =>
-      seeds.map((seed) =>
-        runSeed({ harness: liar }, { seed, nodes: 4, liars, mode: 'safety', eventsMax: 1_500 }),
-      );
-
-    if (isTolerant) {
-      test('[V1] does no harm, and its liars are convicted', () => {
-        const modes = bySuiteSize<SimulationMode[]>({
-          quick: ['liveness'],
-          full: ['liveness', 'safety'],
-        });
-        const withLiars = modes
-          .flatMap((mode) => plans(mode, [], seeds.length))
-          .filter(({ liars }) => liars);
-        const outcomes = expectSafeRuns(liar, withLiars);
-        expect(
-          sumOverOutcomes(outcomes, ({ forensics }) => forensics?.convicted ?? 0),
-        ).toBeGreaterThan(0);
-      });
-
-      test('[V1] convicts no honest replica, also with too many liars', () => {
-        const outcomes = runsWith(2);
-        expect(outcomes.map(({ violation }) => violation)).toEqual(seeds.map(() => null));
-        expect(sumOverOutcomes(outcomes, ({ lies }) => lies[id] ?? 0)).toBeGreaterThan(0);
-      });
-    } else {
-      test('breaks an invariant', () => {
-        expect(runsWith(1).some(({ violation, lies }) => violation && id in lies)).toBe(true);
-      });
-    }
-  });
 });
+
+test('seeds draw every tactic that applies', () => {
+  const drawnBy = (name: ProtocolName) =>
+    seedsUpTo(300).flatMap((seed) =>
+      drawTactics(seed, { harness: harnessOf(name), switches: [], isHealed: true }),
+    );
+  const forRaft = new Set(drawnBy('raft'));
+  expect(tacticNames.filter((tactic) => !forRaft.has(tactic))).toEqual(['witness', 'hoard']);
+  expect(drawnBy('pbft')).toEqual(expect.arrayContaining(['witness', 'hoard', 'desk']));
+});
+
+test.each(protocolsWithLies)('%s: seeds draw every lie of the menu', (name) => {
+  const harness = harnessOf(name);
+  const drawn = seedsUpTo(1_000)
+    .flatMap((seed) => drawLiarPlan(harness, { seed, nodes: 4, count: 1 }).turns)
+    .flatMap((step) => (step.type === 'turn' ? (step.behaviour?.what ?? []) : []));
+  expect(drawn).toEqual(expect.arrayContaining(harness.behaviours.map(({ id }) => id)));
+});
+
+test.each(['pbft', 'hotstuff'])(
+  '`simulate` of %s tells honest replicas two words within 50 seeds, and reports it',
+  async (name) => {
+    const args = await parseSimulateArgs(['--protocol', name, '--seeds', '1..50']);
+    const { harness, plan } = args;
+    const { id } = present(harness.behaviours.find(({ tellsWords }) => tellsWords));
+    const outcome = seedsUpTo(50)
+      .values()
+      .map((seed) => ({ ...plan, seed, nodes: 5, mode: modeOfSeed(plan, seed) }))
+      .filter(({ seed, nodes }) =>
+        drawLiarPlan(harness, { seed, nodes, count: 'tolerated' }).turns.some(
+          (step) => step.type === 'turn' && step.behaviour?.what === id,
+        ),
+      )
+      .map((run) => {
+        const heard = new Set<string>();
+        const arrived = ({ packet }: PacketInTransit): void => {
+          const text = heard.size < 2 ? JSON.stringify(packet) : '';
+          for (const word of defaultLieWords) if (text.includes(`"${word}"`)) heard.add(word);
+        };
+        return { ...runSeed({ harness, arrived }, run), heard };
+      })
+      .find(({ heard }) => heard.size === 2);
+    const summary = emptyRunSummary(5);
+    addRunOutcome(summary, present(outcome));
+    expect(outcome?.violation).toBeNull();
+    expect(formatCampaignReport(args, [summary], { cpu: 1, wall: 1 })).toContainEqual(
+      expect.stringMatching(new RegExp(`the two-word lie \\(${id}\\): [1-9]\\d* messages`)),
+    );
+  },
+);

@@ -20,6 +20,8 @@ const atOncePerMille = 600;
 const toSomePerMille = 500;
 /** The probability that a liar has two behaviours. */
 const twoLiesPerMille = 500;
+/** The two-word lie is the one that people tell most, so it has this probability beside its share of the menu. */
+const twoWordsPerMille = 150;
 /** The probability that all liars collude. It is higher with more liars than tolerated, because those runs need forks. */
 const plotPerMille = 400;
 const plotBeyondPerMille = 800;
@@ -43,15 +45,17 @@ interface Counts {
   readonly isAtDesk?: boolean;
 }
 
-export const liesForRandomRuns = ({ behaviours }: AnyHarness): AnyHarness['behaviours'] =>
-  behaviours.filter(({ isSkippedByRandomRuns }) => !isSkippedByRandomRuns);
+/** Returns the id of a random lie of the menu. */
+export function drawLie({ behaviours }: AnyHarness, random: SeededRandom): string {
+  const twoWords = behaviours.find(({ tellsWords }) => tellsWords);
+  return (twoWords && random.chance(twoWordsPerMille) ? twoWords : random.pick(behaviours)).id;
+}
 
 export function drawLiarPlan(
   harness: AnyHarness,
   { seed, nodes, count, switches, isHoarding, isAtDesk }: Counts,
 ): LiarPlan {
   const { lieCombos, liarsTolerated } = harness;
-  const behaviours = liesForRandomRuns(harness);
   const random = new SeededRandom(seed, 'conspiracy');
   const all = Array.from({ length: nodes }, (_, i) => i);
   // In half of the runs, the first leader is a liar. A liar that hoards is mostly the second, which can spend a secret
@@ -84,7 +88,7 @@ export function drawLiarPlan(
     const lies = random.chance(twoLiesPerMille) ? 2 : 1;
     return Array.from({ length: lies }, () => {
       const to = random.chance(toSomePerMille) ? some() : null;
-      return turnOf(machine, { at: time(), what: random.pick(behaviours).id, to });
+      return turnOf(machine, { at: time(), what: drawLie(harness, random), to });
     });
   });
   if (combo && isBeyond && random.chance(apartPerMille)) {

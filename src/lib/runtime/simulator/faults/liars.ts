@@ -1,7 +1,9 @@
 /** The lying machines and their behaviours, which survive restarts. */
+import { signedProbe } from '#protocols/shared/byzantine/attempts.ts';
 import {
   withLie,
   countChanges,
+  isSend,
   type LieSetup,
   type Tampering,
 } from '#protocols/shared/byzantine/liar.ts';
@@ -91,7 +93,11 @@ export class SimulatedLiars {
   /** Counts one lie of the kind `what`, and tells the listener. */
   report(self: ReplicaId, what: string, lie: Tampering<unknown, unknown>): void {
     this.#lied?.(self, what, lie);
-    const changes = countChanges(lie);
+    // A probe only asks whether the lie can be told.
+    const addedEffects = lie.addedEffects.filter(
+      (one) => !isSend(one) || one.message !== signedProbe,
+    );
+    const changes = countChanges({ ...lie, addedEffects });
     if (changes > 0) this.lies[what] = (this.lies[what] ?? 0) + changes;
   }
 

@@ -1,12 +1,12 @@
 /** Tactics that direct the liars. */
 import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
-import { liesForRandomRuns } from '../liar-plan.ts';
+import { drawLie } from '../liar-plan.ts';
 import type { TacticContext } from './tactic-context.ts';
 
 /** Keeps changing the liars' behaviours, so that each of the many lies gets to run in a state where it matters. */
 export function changingLiesTactic(context: TacticContext): void {
   const { random, timeout, machines, planner, simulation } = context;
-  const behaviours = liesForRandomRuns(simulation.options.harness);
+  const { harness } = simulation.options;
   context.repeat(random.pick([timeout / 4, timeout, 2 * timeout]), (at) => {
     const liars = machines.filter((machine) => simulation.liars.has(simulation.idOf(machine)));
     for (const machine of liars) {
@@ -14,7 +14,7 @@ export function changingLiesTactic(context: TacticContext): void {
       planner.add({ type: 'turn', at, machine, behaviour: null });
       for (let lies = random.between(1, 3); lies > 0; lies--) {
         const to = random.chance(400) ? machines.filter(() => random.chance(500)) : null;
-        const behaviour = { what: random.pick(behaviours).id, to, with: accomplices, when: null };
+        const behaviour = { what: drawLie(harness, random), to, with: accomplices, when: null };
         planner.add({ type: 'turn', at, machine, behaviour });
       }
     }

@@ -37,14 +37,18 @@ const shares = {
   tangle: 250,
   babble: 350,
   desert: 350,
+  hoard: 150,
+  desk: 150,
+  clocks: 100,
+  disks: 100,
+  collide: 100,
 } as const;
-/** Tactics that stress timestamps. An unordered protocol uses each in half of its runs; others only on request. */
-const forStamps = ['clocks', 'disks', 'collide'] as const;
 
-/** No seed draws `hoard` or `desk`, so older seeds keep their runs. */
-export type TacticName = keyof typeof shares | (typeof forStamps)[number] | 'hoard' | 'desk';
-const withShares = Object.keys(shares) as (keyof typeof shares)[];
-export const tacticNames: readonly TacticName[] = [...withShares, ...forStamps, 'hoard', 'desk'];
+export type TacticName = keyof typeof shares;
+export const tacticNames = Object.keys(shares) as readonly TacticName[];
+
+/** Tactics that stress timestamps. An unordered protocol adds each in half of its runs. */
+const forStamps: readonly TacticName[] = ['clocks', 'disks', 'collide'];
 
 /** Tactics that find much more together than each does alone. Each combination also has `quiet`. */
 const combinations: readonly (readonly TacticName[])[] = [
@@ -66,6 +70,8 @@ const combinations: readonly (readonly TacticName[])[] = [
   ['witness', 'haste'],
   // A replica falls behind the snapshots of the others.
   ['exile', 'mimic'],
+  // A liar shows a certificate views later.
+  ['hoard'],
 ];
 
 /** The probability that a run uses no tactics; and otherwise, that it uses one of the {@link combinations}. */
@@ -81,27 +87,23 @@ interface Run {
 }
 
 export function drawTactics(seed: number, run: Run): TacticName[] {
-  const random = new SeededRandom(seed, 'stamps');
+  const random = new SeededRandom(seed, 'tactics');
+  const drawn = drawByShares(random, run);
   const more = run.harness.protocol.isUnordered ? forStamps.filter(() => random.chance(500)) : [];
-  return [...drawByShares(seed, run), ...more];
+  return usableTactics([...drawn, ...more], run);
 }
 
-function drawByShares(seed: number, run: Run): TacticName[] {
-  const random = new SeededRandom(seed, 'tactics');
-  const draw = (tactic: keyof typeof shares) => random.chance(shares[tactic]);
+function drawByShares(random: SeededRandom, run: Run): TacticName[] {
+  const draw = (tactic: TacticName) => random.chance(shares[tactic]);
   if (random.chance(blindPerMille)) return [];
   const useful = combinations.filter((tactics) => tactics.every((tactic) => isUseful(tactic, run)));
-  if (useful.length === 0 || !random.chance(combinedPerMille))
-    return usableTactics(withShares.filter(draw), run);
-  return usableTactics(
-    ['quiet', ...random.pick(useful), ...(['versatile'] as const).filter(draw)],
-    run,
-  );
+  if (useful.length === 0 || !random.chance(combinedPerMille)) return tacticNames.filter(draw);
+  return ['quiet', ...random.pick(useful), ...(['versatile'] as const).filter(draw)];
 }
 
 /** Those of `tactics` that have an effect in this run, and keep the assumptions of the protocol. */
 export function usableTactics(tactics: readonly TacticName[], run: Run): TacticName[] {
-  const useful = tactics.filter((tactic) => isUseful(tactic, run));
+  const useful = [...new Set(tactics)].filter((tactic) => isUseful(tactic, run));
   // Leases assume correct clocks, so do not combine them with tactics that make timers expire early.
   const hurried: readonly TacticName[] = ['haste', 'churn', 'babble', 'clocks'];
   return useful.includes('lease') ? useful.filter((tactic) => !hurried.includes(tactic)) : useful;

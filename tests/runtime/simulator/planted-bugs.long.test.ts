@@ -13,11 +13,6 @@ describe.each(protocolNames)('%s', (protocol) => {
   const { bugs } = harness;
   const table = expectedBugDetectors[protocol] ?? {};
 
-  function expected(name: string): { by: string; seed: number } {
-    const row = present(table[name]);
-    return typeof row === 'string' ? { by: row, seed: 1 } : row;
-  }
-
   test('each bug has a name of its own, and a row in bug-detectors.ts', () => {
     expect(bugs.map(({ name }) => name).sort()).toEqual(Object.keys(table).sort());
   });
@@ -35,7 +30,7 @@ describe.each(protocolNames)('%s', (protocol) => {
   test.each(scripted)(
     '$bug.name is found by its schedule, which the honest protocol passes',
     ({ bug, script }) => {
-      expect(runScript({ harness, bug }, script).violation?.id).toBe(expected(bug.name).by);
+      expect(runScript({ harness, bug }, script).violation?.id).toBe(present(table[bug.name]));
       expect(runScript({ harness }, script).violation).toBeNull();
     },
   );
@@ -46,11 +41,16 @@ describe.each(protocolNames)('%s', (protocol) => {
   test.each(bySuiteSize({ quick: few, full: searched }))(
     '$name is found without a schedule',
     (bug) => {
-      const { by, seed } = expected(bug.name);
+      const by = present(table[bug.name]);
       // The search for livelocks costs little, so it goes first. A search throws if the honest protocol fails too.
-      const found =
-        searchForBug({ harness, bug, eventsMax: 0 }).found ??
-        searchForBug({ harness, bug, eventsMax: 500_000, firstSeed: seed }).found;
+      let { found } = searchForBug({ harness, bug, eventsMax: 0 });
+      // In some runs, another check finds the bug first.
+      for (let firstSeed = 1, eventsMax = 500_000; found?.violation.id !== by && eventsMax > 0;) {
+        const result = searchForBug({ harness, bug, eventsMax, firstSeed });
+        found = result.found;
+        firstSeed += result.seeds;
+        eventsMax -= result.events;
+      }
       expect(found?.violation.id).toBe(by);
     },
   );

@@ -22,6 +22,20 @@ export function equivocationVictims(behaviour: Behaviour, roster: Roster): Repli
   return oddVictims.length > 0 ? oddVictims : victims.slice(-1);
 }
 
+/** Lets the malformed messages of another lie go past `lie`, which may then read every message that it sees. */
+export function skippingMalformed<M, N>(lie: Lie<M, N>): Lie<M, N> {
+  const isSkipped = (effect: Effect<M, N>) => isSend(effect) && isMalformed(effect.message);
+  return (event, step) => {
+    const skipped: Effect<M, N>[] = [];
+    const effects = lie(event, (input) => {
+      const outputs = step(input);
+      skipped.push(...outputs.filter(isSkipped));
+      return outputs.filter((effect) => !isSkipped(effect));
+    });
+    return [...effects, ...skipped];
+  };
+}
+
 /** Splits `to` into the receivers of the first version of a message and of the second. Accomplices get both. */
 export function splitAudience(
   to: readonly ReplicaId[],

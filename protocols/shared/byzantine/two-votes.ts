@@ -1,7 +1,7 @@
 /** Double voting: two signed votes for one slot. It needs no Byzantine leader or accomplice, and always leaves evidence. */
 import type { BehaviourKind, LiarContext } from '#protocols/shared/checking/behaviour.ts';
 import { sha256Hex } from '#protocols/shared/kit/encoding/digest.ts';
-import { send, victimsOf } from './edits.ts';
+import { send, skippingMalformed, victimsOf } from './edits.ts';
 import { isSend } from './liar.ts';
 
 /** A digest of something that nobody has proposed. */
@@ -29,13 +29,14 @@ export function doubleVoteLie<M, S, N>(
     convictedBy,
     begin(behaviour, liar) {
       const victims = victimsOf(behaviour, liar);
-      return (event, step) =>
+      return skippingMalformed((event, step) =>
         step(event).flatMap((effect) => {
           const other = isSend(effect) ? otherVote(effect.message, liar) : null;
           if (!isSend(effect) || other === null) return [effect];
           const to = [...new Set([...effect.to, ...victims])];
           return [{ ...effect, to }, ...send<M, N>(victims, other)];
-        });
+        }),
+      );
     },
   };
 }

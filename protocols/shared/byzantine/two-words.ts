@@ -29,6 +29,7 @@ import {
   accomplicesOf,
   equivocationVictims,
   send,
+  skippingMalformed,
   splitAudience,
   splitReceivers,
 } from './edits.ts';
@@ -91,7 +92,7 @@ export function twoWordsLie<M, S, N>(
           const [first, second] = commandsOf(behaviour);
           const audience = audienceOf(behaviour, liar);
           const writes = { first: requestOf(first), second: requestOf(second), ...audience };
-          const lie = watch(begin(writes, liar));
+          const lie = skippingMalformed(watch(begin(writes, liar)));
           return afterHearingBothSides(writes, liar, () => probe(liar.state), lie);
         }),
       ),
@@ -113,7 +114,7 @@ export function signedTwoWordsLie<M, S, N>(
         const beginWith = (requests: Batch): Lie<M, N> => {
           const [first, second] = requests as readonly [SignedRequest, SignedRequest];
           const writes = { first, second, ...audience };
-          const lie = watch(begin(writes, liar));
+          const lie = skippingMalformed(watch(begin(writes, liar)));
           return afterHearingBothSides(writes, liar, () => signedProbe as M, lie);
         };
         return afterDrawing((seq) =>

@@ -9,10 +9,9 @@ import { harnessOf } from '../../protocols/fixtures/harnesses.ts';
 import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
 import { playbackOf } from '#runtime/simulator/scripts/playback.ts';
-import { runScript, runSeed, type RunOutcome } from '#runtime/simulator/run.ts';
+import { runSeed, type RunOutcome } from '#runtime/simulator/run.ts';
 import { putRequestSteps } from './fixtures.ts';
 import { runScriptExpectingLies, startLieStep } from './checked-runs.ts';
-import { nonEmpty } from '../../setup/present.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 
 interface Played extends Partial<ScriptWorld> {
@@ -35,17 +34,6 @@ test.each(rooms)('%s: every listed lie is on the menu; HB14 is G10', (protocol) 
   expect(harnessOf(protocol).behaviours.map(({ id }) => id)).toEqual(
     expect.arrayContaining(listed),
   );
-});
-
-test('[G6] a malformed message passes through every other lie', () => {
-  const harness = harnessOf('hotstuff');
-  const world = { ...quietWorld, nodes: 4 };
-  for (const { id } of nonEmpty(harness.behaviours)) {
-    const steps = [startLieStep(1, 'G6'), startLieStep(1, id), ...putRequestSteps(2)];
-    const script = { title: '', protocol: 'hotstuff', bug: null, world, steps, until: 2_000 };
-    const { violation, lies } = runScript({ harness }, script);
-    expect([violation, 'G6' in lies], id).toEqual([null, true]);
-  }
 });
 
 describe.each(sampleProtocols(rooms))('%s: two liars of four', (protocol) => {

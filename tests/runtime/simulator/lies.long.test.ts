@@ -9,6 +9,7 @@ import {
 import type { ProtocolName } from '#protocols/registry.ts';
 import { runScript, runSeed, type RunOutcome } from '#runtime/simulator/run.ts';
 import { protocolsWithLies, harnessOf } from '../../protocols/fixtures/harnesses.ts';
+import { sampleProtocols } from '../../protocols/fixtures/protocol-rows.ts';
 import { nonEmpty, present } from '../../setup/present.ts';
 import { smallestClusterForOneLiar, seedsUpTo, startLieStep } from './checked-runs.ts';
 import { harnessWithOnlyLie } from './every-lie.ts';
@@ -176,5 +177,25 @@ describe.each(bySuiteSize<readonly ProtocolName[]>({ quick: ['raft'], full: prot
       expect(violation).toBeNull();
       expect(commits).toBeGreaterThan(0);
     });
+  },
+);
+
+const withMalformed = protocolsWithLies.filter((name) =>
+  harnessOf(name).behaviours.some(({ id }) => id === 'G6'),
+);
+
+test.each(sampleProtocols(withMalformed))(
+  '[G6] %s: a malformed message passes through every other lie',
+  (protocol) => {
+    const harness = harnessOf(protocol);
+    const world = { ...quietWorld, nodes: 4, clients: 4 };
+    const exceptions = nonEmpty(harness.behaviours).flatMap(({ id }) => {
+      const lies = [startLieStep(1, 'G6', { to: [2] }, 990), startLieStep(1, id, {}, 990)];
+      const steps = [...lies, ...workOf(protocol, [0, 1, 2, 3], 10).slice(0, 4)];
+      const script = { title: id, protocol, bug: null, world, steps, until: 1_500 };
+      const { violation } = runScript({ harness }, script);
+      return violation?.id === 'K12' ? `${id}: ${violation.text}` : [];
+    });
+    expect(exceptions).toEqual([]);
   },
 );

@@ -3,7 +3,7 @@ import type { ClientId, MemberId } from '#protocols/shared/contract/ids.ts';
 import { BoundedMap } from '#protocols/shared/kit/collections/bounded-map.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { ReportedOperation } from '#runtime/reports/operations.ts';
-import type { OperationsEvent } from '#runtime/reports/operations.ts';
+import type { OperationsEvent } from './cluster-events.ts';
 import { RemoteClock } from './remote-clock.ts';
 
 /** The memory for one member's operations and for those of all, in characters. The oldest make room. */

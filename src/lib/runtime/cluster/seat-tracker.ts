@@ -5,7 +5,6 @@ import {
   type ClockRate,
 } from '#protocols/shared/contract/device-clock.ts';
 import type { ReplicaSummary } from '#protocols/shared/contract/display/summary.ts';
-import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   noReplicaSettings,
   replicaSettingsOf,
@@ -21,7 +20,7 @@ import {
   type FaultDeclaration,
 } from '#runtime/reports/fault-declaration.ts';
 import { reportIntervalMs } from '#runtime/reports/machine.ts';
-import type { StepBatch } from './cluster-events.ts';
+import type { StepBatch, StoredEvent } from './cluster-events.ts';
 import type { ReplicaCondition, SeatView } from './seat-view.ts';
 
 /** After this long without an update, in ms, the picture of a seat is out of date. */
@@ -36,18 +35,6 @@ export interface SilentPeriod {
 }
 
 type Timer = NonNullable<SeatView['timer']>;
-
-/** What the observer knows of the tab of a seat, apart from that tab's reports. */
-export interface SeatTab {
-  /** Whether the tab has left the room, or its link is silent. */
-  readonly isAway: boolean;
-  /** Whether the device of a silent tab still answers. */
-  readonly deviceAnswers: boolean;
-  /** For a bot, the member in whose tab it runs. */
-  readonly botHost: MemberId | null;
-  /** The condition of the observer's own replica; `null` for other seats. */
-  readonly condition: ReplicaCondition | null;
-}
 
 /** The part of a seat's state that a driver knows exactly if it runs the replica. */
 export interface ObservedReplica {
@@ -84,7 +71,7 @@ export interface SeatState extends ObservedReplica {
   /** The number of trace events that the observer has missed. */
   readonly gaps: number;
   readonly declaration: FaultDeclaration;
-  readonly tab: SeatTab;
+  readonly tab: Readonly<StoredEvent<'tab'>['tab']>;
 }
 
 const unreported: Omit<SeatState, 'declaration' | 'tab'> = {

@@ -24,7 +24,8 @@ import {
   type WireTraceEvent,
 } from '#runtime/host/trace/trace-wire.ts';
 import type { TracedCause, TracedEffect, TraceEvent } from '#runtime/host/trace/trace.ts';
-import { listOf, type SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
+import { listOf } from '#runtime/budget/list-schema.ts';
+import type { SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
 import { eventFromRecording } from '#runtime/tab/replica/recorder.ts';
 import { StorePublisher } from '#runtime/tab/replica/store-publisher.ts';
 import { limits } from '#protocols/shared/contract/limits.ts';

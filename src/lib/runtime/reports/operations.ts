@@ -1,7 +1,7 @@
 /** What a client tells the room about its operations. All of it is that client's claim (T4). */
 import * as v from 'valibot';
 import { idsSchema } from '#protocols/shared/contract/display/summary.ts';
-import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
+import type { ReplicaId } from '#protocols/shared/contract/ids.ts';
 import {
   clientIdSchema,
   commandSchema,
@@ -103,12 +103,3 @@ export const operationsWantedSchema = v.strictObject({
   wantsExecuted: v.boolean(),
 });
 export type OperationsWantedMessage = v.InferOutput<typeof operationsWantedSchema>;
-
-/** What the client of `from` says about its operations in the epoch with this number. */
-export interface OperationsEvent extends ClientReport {
-  readonly type: 'operations';
-  readonly from: MemberId;
-  readonly epoch: number;
-  /** Set if it answers a question of this tab: how long ago that was sent, in ms. */
-  readonly roundTripMs?: number;
-}

@@ -16,7 +16,7 @@ import type { SummarizedStep } from '#runtime/host/trace/trace.ts';
 import type { LookBackMessage, StoreReport } from './messages.ts';
 import type { MachineReport } from '#runtime/reports/machine.ts';
 import type { FaultDeclaration } from '#runtime/reports/fault-declaration.ts';
-import type { OperationsEvent } from '#runtime/reports/operations.ts';
+import type { OperationsEvent } from '#runtime/cluster/cluster-events.ts';
 import type { RollCallMessage } from './roll-call/messages.ts';
 
 /** Events of a session, for screens and tests. */

@@ -12,6 +12,7 @@ import { storeSnapshotSchema } from '#protocols/shared/contract/service/state-ma
 import { nameSchema } from '#signaling/rules/names.ts';
 import { parseBoundedJson } from '#runtime/budget/bounded-json.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
+import { listOf } from '#runtime/budget/list-schema.ts';
 import { describeSchemaIssue } from '#runtime/budget/schema-issue.ts';
 import { deviceSettingsSchema } from '#runtime/controls/actions.ts';
 import { replicaStepIdSchema } from '#runtime/host/trace/trace-wire.ts';
@@ -62,13 +63,6 @@ export function describeMissingRecordings(missing: readonly MissingRecording[]):
     return describeMissingRecording({ name: joinNames(names), why });
   });
 }
-
-/** A list whose length is checked before its items are. */
-export const listOf = <T>(item: v.GenericSchema<unknown, T>, lengthMax: number) =>
-  v.pipe(
-    v.custom<unknown[]>((value) => Array.isArray(value) && value.length <= lengthMax),
-    v.array(item),
-  );
 
 /** What a chronicle lacks, besides its gaps. */
 const whatOmitted = {

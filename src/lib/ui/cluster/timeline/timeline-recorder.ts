@@ -13,7 +13,7 @@ import { claimSourceIn, seatIn, type ClusterState } from '#runtime/cluster/clust
 import { OperationStore } from '#runtime/cluster/operation-store.ts';
 import type { SeatState } from '#runtime/cluster/seat-tracker.ts';
 import { isCorroborated } from '#runtime/membership/corroboration.ts';
-import type { OperationsEvent } from '#runtime/reports/operations.ts';
+import type { OperationsEvent } from '#runtime/cluster/cluster-events.ts';
 import type { SpaceTimeChart } from '#ui/cluster/model/events/space-time-chart.ts';
 import { factsOf, isStalling, type Span } from './spans.ts';
 

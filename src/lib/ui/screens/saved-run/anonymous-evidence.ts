@@ -12,7 +12,7 @@ import { protocolNamed } from '#protocols/registry.ts';
 import type { ClusterEvent } from '#runtime/cluster/cluster-events.ts';
 import type { ClaimedEvidence } from '#runtime/chronicle/chronicle-format.ts';
 import type { Genesis } from '#runtime/membership/genesis.ts';
-import { listOf } from '#runtime/room/recording/saved-run-format.ts';
+import { listOf } from '#runtime/budget/list-schema.ts';
 import {
   convictionViewOf,
   forkViewOf,

@@ -3,7 +3,7 @@ import { clientId, type ClientId, type MemberId } from '#protocols/shared/contra
 import type { ChronicleEntry } from '#runtime/chronicle/chronicle-format.ts';
 import { toLogCommand } from '#runtime/controls/actions.ts';
 import type { ReportedOperation } from '#runtime/reports/operations.ts';
-import type { OperationsEvent } from '#runtime/reports/operations.ts';
+import type { OperationsEvent } from '#runtime/cluster/cluster-events.ts';
 
 export class OwnCommands {
   #client: { readonly from: MemberId; readonly epoch: number; readonly client: ClientId } | null =

@@ -28,7 +28,7 @@ import type { ClaimedEvidence } from '#runtime/chronicle/chronicle-format.ts';
 import type { ProvedFork } from '#runtime/forks/proofs.ts';
 import { verificationContextOf } from '#runtime/room/accountability/verification-context.ts';
 import type { Genesis } from '#runtime/membership/genesis.ts';
-import { listOf } from '#runtime/room/recording/saved-run-format.ts';
+import { listOf } from '#runtime/budget/list-schema.ts';
 import {
   convictionViewOf,
   forkViewOf,

@@ -17,7 +17,7 @@ import type {
   WriterIndex,
 } from '#runtime/room/moderation/writer-index.ts';
 import type { SessionEvent } from '#runtime/room/session-events.ts';
-import type { OperationsEvent } from '#runtime/reports/operations.ts';
+import type { OperationsEvent } from '#runtime/cluster/cluster-events.ts';
 import { markVerbatim } from './mark-verbatim.ts';
 import { isProtocolWord } from './protocol-words.ts';
 import { mapUntrustedText } from '#runtime/room/moderation/schema-walk.ts';

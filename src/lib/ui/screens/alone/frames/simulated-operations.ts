@@ -2,7 +2,7 @@
 import { ownerOf, type ClientId, type ReplicaId } from '#protocols/shared/contract/ids.ts';
 import { isAdminCommand } from '#protocols/shared/contract/service/commands.ts';
 import { requestAfterSend, type ReportedOperation } from '#runtime/reports/operations.ts';
-import type { OperationsEvent } from '#runtime/reports/operations.ts';
+import type { OperationsEvent } from '#runtime/cluster/cluster-events.ts';
 import type { ClientCall } from '#runtime/simulator/clients.ts';
 
 export class SimulatedOperations {

@@ -3,9 +3,13 @@ import { gzipSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
 import { dealtLies } from '#protocols/registry.ts';
 import { readRunHeader } from '#runtime/replay/read-run.ts';
-import { describeMissingRecording } from '#runtime/room/recording/saved-run-format.ts';
+import {
+  describeMissingRecording,
+  isChronicleLine,
+} from '#runtime/room/recording/saved-run-format.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 import { playSavedRun } from '#ui/screens/saved-run/play-saved-run.ts';
+import { protocolRows } from '../../protocols/fixtures/protocol-rows.ts';
 import { SavedRunCheck, verdictOf } from '../fuzzer/saved-run-check.ts';
 import { performAction, startLying, startNextEpoch, storeValue } from './helpers/actions.ts';
 import { gunzipText, replayFile, saveRun } from './helpers/saved-run.ts';
@@ -143,6 +147,29 @@ test('an anonymous file shows roles, faults and the names of messages', () =>
     expect(events.map(({ text }) => text).join()).toMatch(/Replica \d's replica crashed/);
     expect(events.map(({ text }) => text).join()).not.toContain('cannot read');
   }));
+
+test.each(protocolRows(['raft', 'multipaxos', 'pbft', 'hotstuff', 'jolteon'], ['jolteon']))(
+  '[T9] an anonymous chronicle of %s has every field outside its genesis, but no value, not even a word of the protocol',
+  (protocol) =>
+    inRoom(
+      async (room, [ana]) => {
+        await storeValue(room, ana, 'leader', 'prepare');
+        await room.pass(2_000);
+        const eventsOf = async (anonymous) =>
+          gunzipText((await saveRun(room, ana, { anonymous })).file)
+            .split('\n')
+            .filter((line) => isChronicleLine(line) && !line.includes('"genesis":'))
+            .join();
+        const [named, anonymous] = [await eventsOf(false), await eventsOf(true)];
+        const fieldsIn = (text) => new Set(text.match(/"\w{1,31}":/g));
+        expect(fieldsIn(anonymous)).toEqual(fieldsIn(named));
+        expect(named).toContain('"lastWrite":{"key":"leader","value":"prepare"}');
+        expect(anonymous).toMatch(/"lastWrite":\{"key":"word \d+","value":"word \d+"/);
+        expect(anonymous).not.toMatch(/"key":"leader"|"value":"prepare"/);
+      },
+      { protocol, people: plainDevices(4) },
+    ),
+);
 
 test('a tab that never finishes its answer does not keep the run from being saved', () =>
   inRoom(async (room, [ana, ben]) => {

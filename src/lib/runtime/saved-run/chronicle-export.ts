@@ -9,7 +9,6 @@ import type { Anonymizer } from './anonymizer.ts';
 import type { SavedRunHeader, SavedRunLine } from '#runtime/room/recording/saved-run-format.ts';
 import { HiddenTexts, shownNameOf, signsHiddenName, type ScreenFilter } from './hidden-texts.ts';
 import { LateArrival } from './late-arrival.ts';
-import { ChronicleAnonymizer } from './chronicle-anonymizer.ts';
 
 /** Its fields and its methods' answers are complete once `lines` has ended. */
 export class ChronicleExport {
@@ -39,8 +38,6 @@ export class ChronicleExport {
   }
 
   async *lines(anonymizer: Anonymizer | null): AsyncGenerator<{ lines: object[]; share: number }> {
-    const anonymous =
-      anonymizer && new ChronicleAnonymizer(anonymizer, this.#moderation, this.#filter);
     let lastAt: number | null = null;
     let isAfterGap = false;
     const arrival = new LateArrival();
@@ -63,7 +60,7 @@ export class ChronicleExport {
           this.incarnations.set(event.from, seen.add(event.batch.incarnation));
         }
         const unnamed = this.#takeNames(event);
-        const shown = anonymous ? await anonymous.event(unnamed) : this.#shown(unnamed);
+        const shown = anonymizer ? await anonymizer.event(unnamed) : this.#shown(unnamed);
         if (shown) lines.push(chronicleLineOf({ at, event: shown }));
         else this.omitted.add('proofs');
       }

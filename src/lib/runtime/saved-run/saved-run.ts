@@ -7,6 +7,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ScreenSession } from '#runtime/room/joined-room.ts';
 import { inputBudgets } from '#runtime/budget/limits.ts';
 import type { Chronicle } from '#runtime/chronicle/chronicle.ts';
+import { freeTextTag } from '#runtime/room/moderation/text-tags.ts';
 import { Anonymizer, pseudonymsOf } from './anonymizer.ts';
 import { ChronicleExport } from './chronicle-export.ts';
 import type { ScreenFilter } from './hidden-texts.ts';
@@ -69,12 +70,12 @@ export async function buildSavedRun(source: RunSource, options: SaveRunOptions):
   const voters = session.run?.setting.voters ?? [];
   const numbered = pseudonymsOf([...(options.numberedFirst ?? []), ...voters]);
   const nameOf = (id: MemberId): string => session.moderation.names.get(id) ?? numbered(id);
-  const anonymizer = options.anonymous ? new Anonymizer(numbered, options.keptTexts) : null;
 
   const [answers] = await Promise.all([
     answersTo(session, nameOf, options),
     session.operations.catchUpWithAll(inputBudgets.saving.operationsMsMax),
   ]);
+  const anonymizer = options.anonymous ? anonymizerOf(source, numbered, options) : null;
   const events = await packChronicle(chronicle, anonymizer, options);
   const sanitizer = new RecordingSanitizer({
     current: () => session.run?.genesis ?? null,
@@ -123,6 +124,18 @@ export async function buildSavedRun(source: RunSource, options: SaveRunOptions):
   const file = await concatChunks([await gzip([encodeJsonLine(head)]), ...events, ...chunks]);
   signal.throwIfAborted();
   return { file, missing, gaps: describeChronicleGaps(head) };
+}
+
+function anonymizerOf(
+  { session, filter }: RunSource,
+  nameOf: (id: MemberId) => string,
+  { keptTexts = new Set() }: SaveRunOptions,
+): Anonymizer {
+  const samples = [...keptTexts].filter((text) => filter(freeTextTag(text)) === text);
+  const messageNames = session.moderation.writers
+    .newest()
+    .flatMap(({ text, kind, claims }) => (kind === 'words' && claims.size > 1 ? text : []));
+  return new Anonymizer(nameOf, { samples, messageNames });
 }
 
 async function packChronicle(

@@ -132,15 +132,29 @@ function valuesOf(schema: SchemaNode | undefined): readonly unknown[] {
   return schema?.type === 'picklist' ? (schema.options ?? []) : [];
 }
 
-/** The values of all literals and picklists in `schemas`, at any depth. */
-export function schemaLiteralsOf(schemas: readonly v.GenericSchema[]): ReadonlySet<unknown> {
-  const all = new Set<SchemaNode>(schemas);
-  // Iterating over a Set also visits the elements added during the loop, so this reaches every depth.
-  for (const { type, entries = {}, options = [], items = [], pipe = [], item, wrapped } of all) {
+/** The names of all fields in `schemas`, at any depth, each with the values of its literals and picklists. */
+export function wordsByFieldOf(
+  schemas: Readonly<Record<string, v.GenericSchema>>,
+): ReadonlyMap<string, ReadonlySet<unknown>> {
+  const fields = new Map<string, Set<unknown>>();
+  function read(field: string, schema: SchemaNode): void {
+    const words = fields.get(field) ?? new Set();
+    fields.set(field, words);
+    for (const word of valuesOf(schema)) words.add(word);
+    const { type, entries = {}, options = [], items = [], pipe = [], item, wrapped } = schema;
     const variants = type === 'picklist' ? [] : options;
-    for (const part of [...Object.values(entries), ...variants, ...items, ...pipe, item, wrapped]) {
-      if (part) all.add(part as SchemaNode);
-    }
+    for (const part of [...variants, ...items, ...pipe, item, wrapped])
+      if (part) read(field, part as SchemaNode);
+    for (const [inner, part] of Object.entries(entries)) read(inner, part);
   }
-  return new Set([...all].flatMap(valuesOf));
+  for (const [field, schema] of Object.entries(schemas)) read(field, schema);
+  return fields;
 }
+
+/** The values of all literals and picklists in `schemas`, at any depth. */
+export const schemaLiteralsOf = (schemas: readonly v.GenericSchema[]): ReadonlySet<unknown> =>
+  new Set(
+    schemas.flatMap((root) =>
+      [...wordsByFieldOf({ root }).values()].flatMap((words) => [...words]),
+    ),
+  );

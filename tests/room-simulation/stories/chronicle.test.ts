@@ -32,10 +32,9 @@ const tellsTwoWords = (protocol) => ({
   ],
 });
 
-async function hide(room, person, text) {
+function orderHidden(room, person, text) {
   const rows = person.screen.filterText(room.facilitatorActions.written());
   void room.facilitatorActions.hide(rows.find((row) => row.text === text).fingerprints, true);
-  await room.pass(1_000);
 }
 
 async function convict(room, liar, viewer) {
@@ -95,7 +94,8 @@ test('a hidden value is nowhere in the file, and only the epochs that had it los
       await startNextEpoch(room, ana);
       await storeValue(room, ben, 'note', value);
       await convict(room, cleo, ana);
-      await hide(room, ana, value);
+      orderHidden(room, ana, value);
+      await room.pass(1_000);
       for (const saver of [ana, ben]) {
         const { file, missing } = await saveRun(room, saver);
         const { store, convictions } = (await picturesOf(file)).at(-1);
@@ -182,6 +182,18 @@ test('a tab that never finishes its answer does not keep the run from being save
     expect(room.now - pressedAt).toBeLessThan(2_000);
     expect(missing).toMatchObject([{ name: 'Ben', why: 'silent' }]);
     expect((await picturesOf(file)).at(-1).seats.filter(({ summary }) => summary)).toHaveLength(3);
+  }));
+
+test('a value that is hidden while the saver waits for a tab stays out of the file', () =>
+  inRoom(async (room, [ana, ben]) => {
+    await storeValue(room, ben, 'note', 'rude words');
+    vi.spyOn(sessionOf(ben).recordings.incarnations, 'read').mockReturnValue(new Promise(() => {}));
+    const hurry = new AbortController();
+    sessionOf(ana).clock.setTimeout(() => orderHidden(room, ana, 'rude words'), 500);
+    sessionOf(ana).clock.setTimeout(() => hurry.abort(), 2_000);
+    const { file } = await saveRun(room, ana, { hurry: hurry.signal });
+    expect(gunzipText(file)).toContain('(hidden)');
+    expect(gunzipText(file)).not.toContain('rude words');
   }));
 
 test('a part that a later release cannot read costs only itself, and a forged proof convicts nobody', () =>

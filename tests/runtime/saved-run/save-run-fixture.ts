@@ -77,7 +77,7 @@ export class SaveRunFixture {
       run: { genesis, setting: { voters: ids }, membership: { members: ids } },
     } as unknown as RoomSession;
     const { signal } = new AbortController();
-    const source = { session, chronicle: { read: () => [] }, filter: (data) => data };
+    const source = { session, chronicle: { read: () => [] }, currentFilter: () => (data) => data };
     return buildSavedRun(source, {
       anonymous: false,
       onProgress: () => undefined,

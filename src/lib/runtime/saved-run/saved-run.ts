@@ -49,7 +49,8 @@ export interface SaveRunOptions {
 interface RunSource {
   readonly session: ScreenSession;
   readonly chronicle: Chronicle;
-  readonly filter: ScreenFilter;
+  /** A text may be hidden while the saver waits for other tabs. */
+  readonly currentFilter: () => ScreenFilter;
 }
 
 export interface SavedRun {
@@ -63,9 +64,8 @@ export interface SavedRun {
 type Why = SavedRunHeader['missing'][number]['why'];
 
 export async function buildSavedRun(source: RunSource, options: SaveRunOptions): Promise<SavedRun> {
-  const { session, filter } = source;
+  const { session } = source;
   const { onProgress, signal } = options;
-  const chronicle = new ChronicleExport(source.chronicle, session.moderation, filter);
   const seats = session.run?.membership.members ?? [];
   const voters = session.run?.setting.voters ?? [];
   const numbered = pseudonymsOf([...(options.numberedFirst ?? []), ...voters]);
@@ -75,7 +75,9 @@ export async function buildSavedRun(source: RunSource, options: SaveRunOptions):
     answersTo(session, nameOf, options),
     session.operations.catchUpWithAll(inputBudgets.saving.operationsMsMax),
   ]);
-  const anonymizer = options.anonymous ? anonymizerOf(source, numbered, options) : null;
+  const filter = source.currentFilter();
+  const chronicle = new ChronicleExport(source.chronicle, session.moderation, filter);
+  const anonymizer = options.anonymous ? anonymizerOf(session, filter, numbered, options) : null;
   const events = await packChronicle(chronicle, anonymizer, options);
   const sanitizer = new RecordingSanitizer({
     current: () => session.run?.genesis ?? null,
@@ -127,7 +129,8 @@ export async function buildSavedRun(source: RunSource, options: SaveRunOptions):
 }
 
 function anonymizerOf(
-  { session, filter }: RunSource,
+  session: ScreenSession,
+  filter: ScreenFilter,
   nameOf: (id: MemberId) => string,
   { keptTexts = new Set() }: SaveRunOptions,
 ): Anonymizer {

@@ -47,7 +47,10 @@ export const savedRunOf = (
   { session, cluster: { chronicle } }: RunSource,
   options: SaveRunOptions,
 ): Promise<SavedRun> =>
-  buildSavedRun({ session, chronicle, filter: createTextFilter(session.moderation)() }, options);
+  buildSavedRun(
+    { session, chronicle, currentFilter: createTextFilter(session.moderation) },
+    options,
+  );
 
 /** Saves the run for the page *Rooms* and for `npm run synod -- replay`. */
 export async function saveRun(source: RunSource, options: SaveRunOptions): Promise<SavedRun> {

@@ -21,7 +21,7 @@ export async function startHall(wall: Page, url = ''): Promise<string> {
   const link = wall.getByLabel('Invite link');
   await expect(link).toHaveValue(/&hall/);
   const { hash } = new URL(await link.inputValue());
-  await wall.evaluate(() => globalThis.synod.screen?.session.setWantsSeat(false));
+  await wall.evaluate(() => globalThis.synod.screen?.session.presence.setWantsSeat(false));
   return hash;
 }
 

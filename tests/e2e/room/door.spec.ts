@@ -30,7 +30,7 @@ const chooseEntry = (page: Page, name: string) => press(page.getByRole('radio', 
 
 /** A screen shows an order before it is stored, and only then is it sent to the server. An empty one waits its turn. */
 const ordersSent = (page: Page) =>
-  page.evaluate(() => globalThis.synod.screen?.session.configStore.update(() => ({})));
+  page.evaluate(() => globalThis.synod.screen?.session.config.store.update(() => ({})));
 
 test(
   '[T7] a guest waits for approval, gets the seat of a bot, is removed, and comes back into the locked room',

@@ -90,7 +90,7 @@ test('nothing scrolls with students’ files, a hall and people at the door', as
   await page.evaluate(async () => {
     await globalThis.synod.screen?.facilitatorActions.setEntry('approval');
     // An order is sent to the server once it is stored. An empty one waits its turn.
-    await globalThis.synod.screen?.session.configStore.update(() => ({}));
+    await globalThis.synod.screen?.session.config.store.update(() => ({}));
   });
   await join('Finn');
   await expect(buttonNamed(page, '1 waits at the door')).toBeVisible();

@@ -244,9 +244,9 @@ export class FuzzOracle {
       const { room, epoch = 0 } = roomConfig?.genesis?.genesis ?? {};
       this.#ordered.add(`${room} ${roomConfig?.next ? epoch : epoch - 1}`);
     }
-    for (const { run, ends, id } of this.isHarmed ? [] : sessions) {
+    for (const { run, epochs, id } of this.isHarmed ? [] : sessions) {
       if (!run || this.#ordered.has(`${run.genesis.room} ${run.genesis.epoch}`)) continue;
-      if (!agreedEpochEndOf(ends.reports, run, id)) continue;
+      if (!agreedEpochEndOf(epochs.ends.reports, run, id)) continue;
       throw new RoomFailure('epoch ended', `nobody has ordered the end of ${run.genesis.epoch}`);
     }
   }

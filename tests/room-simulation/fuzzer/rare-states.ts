@@ -23,7 +23,7 @@ const screenStates = {
   'a page that is slow, not dead': ({ view }) =>
     view?.members.some(({ link }) => link?.deviceAnswers),
   'no line to the server': ({ view }) => view?.header.signaling.state === 'reconnecting',
-  'an abandoned room': ({ screen }) => screen?.session.facilitatorPresence.isAbandoned,
+  'an abandoned room': ({ screen }) => screen?.session.presence.facilitators.isAbandoned,
   'no quorum on a screen': ({ view }) =>
     view?.header.phase === 'running' &&
     view.header.unheard === 0 &&

@@ -263,7 +263,7 @@ test('a facilitator who calls a guest’s seat in another room a bot can neither
     if (!created.ok) throw new Error(created.error);
     created.seat.close();
     for (const bots of [[{ id: created.seat.id, tab: own.id, name: 'Bot 1' }], []]) {
-      void sessionOf(ana).configStore.update(() => ({ bots }));
+      void sessionOf(ana).config.store.update(() => ({ bots }));
       await room.pass(4_000);
       expect(ben.sessions).toHaveLength(1);
     }

@@ -346,7 +346,7 @@ test('the title and the icon of a hidden tab follow its role and its fault', () 
     await expectOnScreens(room, [ben], titleOf, 'Ben · cut off · backup');
     expect(new Set([...icons, iconOf(ben)]).size).toBe(4);
 
-    void present(ana.screen).session.configStore.update(() => ({ presenter: sessionOf(ana).id }));
+    void present(ana.screen).session.config.store.update(() => ({ presenter: sessionOf(ana).id }));
     const plain = { title: `Ben in room ${sessionOf(ben).code}`, icon: null };
     await expectOnScreens(room, [ben], ({ screen }) => screen?.tabStatus, plain);
   }));

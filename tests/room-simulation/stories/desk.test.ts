@@ -245,7 +245,7 @@ describe('recipes', () => {
           if (held) actAtDesk(ana, { type: 'drop', ids: [held.id] });
           await room.pass(33);
         }
-        for (const { guard } of room.people.map(sessionOf)) {
+        for (const { guard } of room.people.map((person) => sessionOf(person).network)) {
           expect([
             guard.waitingBytes,
             room.people.some((one) => guard.budgets.isMuted(idOf(one))),
@@ -273,9 +273,9 @@ describe('the clocks', () => {
       await holdWrite(room, ben, 'PREPARE');
       await expectOnScreens(room, room.people, (one) => seatOn(one, ben)?.held, 1);
       await expectText(room, () => headlineTextOn(ana), 'Ben holds a message back.');
-      const { router, run } = sessionOf(ben);
+      const { network, run } = sessionOf(ben);
       const { cluster } = present(run).setting;
-      router.broadcast({ type: 'clockStop', cluster, starts: 0, agoMs: 0 });
+      network.router.broadcast({ type: 'clockStop', cluster, starts: 0, agoMs: 0 });
       await room.pass(1_000);
       expect(new Set(room.people.map(timeOf))).toEqual(new Set(['running']));
       expect(viewOf(ben).desk).toMatchObject({ mayStopClocks: false, mayStep: false });
@@ -344,14 +344,14 @@ describe('the clocks', () => {
         await expectOnScreens(room, room.people, lunchOn, 'soup');
 
         await holdWrite(room, leader, 'AppendEntries');
-        const { router, run } = sessionOf(leader);
+        const { network, run } = sessionOf(leader);
         const { cluster } = present(run).setting;
         for (let ms = 0; ms < clocksStoppedMsMax; ms += 5_000) {
           await expectOnScreens(room, room.people, timeOf, 'stopped');
-          router.broadcast({ type: 'clockStop', cluster, starts: 1, agoMs: 0 });
+          network.router.broadcast({ type: 'clockStop', cluster, starts: 1, agoMs: 0 });
           await room.pass(5_000);
         }
-        router.broadcast({ type: 'clockStop', cluster, starts: 1, agoMs: 0 });
+        network.router.broadcast({ type: 'clockStop', cluster, starts: 1, agoMs: 0 });
         await room.pass(1_500);
         expect(room.people.map(timeOf)).toEqual(['running', 'running', 'running']);
       }));

@@ -66,8 +66,8 @@ test('[T10] a watcher who is there when an epoch begins needs no entry in its lo
 
 test('[T10] a latecomer writes during a lesson, whose log gets no grant', () =>
   inRoom(async (room, [ana, ben]) => {
-    const { configStore, id } = sessionOf(ana);
-    void configStore.update(() => ({ presenter: id }));
+    const { config, id } = sessionOf(ana);
+    void config.store.update(() => ({ presenter: id }));
     const dan = room.invite();
     await room.pass(screenWaitMsMax);
     present(sessionOf(dan).run).submit({ op: 'put', key: 'late', value: 'x' });
@@ -79,8 +79,8 @@ test.each(bySuiteSize({ quick: ['raft'] as const, full: ['raft', 'pbft', 'hotstu
   '[T10] %s: a latecomer gets its grant in a lesson too, if the quota of strangers is used up',
   (protocol) =>
     inOrderedRoom({ protocol, ...withEssays }, async (room, [ana]) => {
-      const { configStore, id } = sessionOf(ana);
-      void configStore.update(() => ({ presenter: id }));
+      const { config, id } = sessionOf(ana);
+      void config.store.update(() => ({ presenter: id }));
       expect(await writeTwoEssays(room, await arriveLate(room))).toEqual(ownShare);
     }),
 );

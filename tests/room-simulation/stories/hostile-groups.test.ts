@@ -33,9 +33,9 @@ const inGroup = (
 
 test('[T1] a phone refuses each order of its first member that a group does not need', () =>
   inGroup(async (room, first, second) => {
-    const { id, configStore, router, seat } = sessionOf(first);
+    const { id, config, network, seat } = sessionOf(first);
     const { signer } = seat;
-    const { roomConfig, policy } = present(configStore.newest);
+    const { roomConfig, policy } = present(config.store.newest);
     const victim = sessionOf(second);
     const isFollowed = async (
       change: Partial<RoomConfig> | Promise<Partial<RoomConfig>>,
@@ -44,7 +44,7 @@ test('[T1] a phone refuses each order of its first member that a group does not 
       const terms = { delegation: policy.delegation, number: policy.number + 1, door };
       void Promise.resolve(change)
         .then((fields) => signRoomConfig({ ...roomConfig, ...fields }, terms, signer))
-        .then((signed) => router.broadcast({ type: 'roomConfig', signed }));
+        .then((signed) => network.router.broadcast({ type: 'roomConfig', signed }));
       await room.pass(500);
       return victim.policy?.number === terms.number;
     };
@@ -68,7 +68,7 @@ test('[T1] a phone refuses each order of its first member that a group does not 
     expect(await isFollowed({})).toBe(true);
 
     const read = vi.spyOn(victim.recordings.incarnations, 'read');
-    router.send(victim.id, { type: 'recordingWanted', first: 0 });
+    network.router.send(victim.id, { type: 'recordingWanted', first: 0 });
     await room.pass(1_000);
     expect(read).not.toHaveBeenCalled();
   }));
@@ -76,9 +76,9 @@ test('[T1] a phone refuses each order of its first member that a group does not 
 if (isFullSize) {
   test('a phone ends a forbidden lie and drops a removed person, although its first member repeats no order', () =>
     inGroup(async (room, first, second, third) => {
-      const { configStore } = sessionOf(first);
+      const { config } = sessionOf(first);
       for (const method of ['update', 'updateDoor', 'updateWithDoor'] as const)
-        vi.spyOn(configStore, method).mockResolvedValue();
+        vi.spyOn(config.store, method).mockResolvedValue();
       performAction(second, {
         type: 'setDevice',
         device: { disk: { type: 'lying' } },
@@ -91,16 +91,16 @@ if (isFullSize) {
       vi.spyOn(present(third.tab.app?.groupActions) as GroupFollower, 'close').mockReturnValue();
       void room.facilitatorActions.remove(id);
       await room.pass(2_000);
-      expect(sessionOf(second).relays.messenger.linked()).toEqual([sessionOf(first).id]);
+      expect(sessionOf(second).network.relays.messenger.linked()).toEqual([sessionOf(first).id]);
     }));
 
   test('a person whom the first member calls a bot keeps the name on the wall', () =>
     inGroup(async (room, first, second) => {
-      const { configStore, run, seat } = sessionOf(first);
+      const { config, run, seat } = sessionOf(first);
       const { genesis } = present(run);
       const seatNames = genesis.roster.map(({ id }, i) => ({ id, name: `Bot ${i}` }));
       void signGenesis({ ...genesis, epoch: 9 }, seat.signer).then((signed) =>
-        configStore.update(() => ({ genesis: signed, seatNames })),
+        config.store.update(() => ({ genesis: signed, seatNames })),
       );
       await room.pass(5_000);
       expect(second.view?.header.epoch).toBe(9);
@@ -114,7 +114,7 @@ if (isFullSize) {
       const number = ben.groups?.place?.number === 1 ? 2 : 1;
       ben.tab.app?.groupActions?.choose(number);
       await room.pass(2_000);
-      inBigRoom.setWantsSeat(false);
+      inBigRoom.presence.setWantsSeat(false);
       await room.pass(2_000);
       expect(ben.groups).toMatchObject({ place: { number }, board: null });
     }));
@@ -125,7 +125,7 @@ if (isFullSize) {
       void room.facilitatorActions.setGroupProtocol('vr');
       const isInNewRoom = () => first.sessions[0] !== old && first.sessions[0]?.founder === old.id;
       for (let ms = 0; ms < 5_000 && !isInNewRoom(); ms++) await room.pass(1);
-      vi.spyOn(sessionOf(first).configStore, 'updateWithDoor').mockResolvedValue();
+      vi.spyOn(sessionOf(first).config.store, 'updateWithDoor').mockResolvedValue();
       await waitFor(room, groupWaitMsMax, () => second.groups?.place?.founder !== old.id);
       await expectCommittingGroups(room, [3, 2]);
     }));

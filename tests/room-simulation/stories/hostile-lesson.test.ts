@@ -60,7 +60,7 @@ test('[T6] a console learns no secret role, and its forged orders and votes coun
     async (room, [ana, ben, cleo, dan]) => {
       const { text } = lessonQuestionOf(deadOrSlowLesson, 1);
       // Dan has no seat, so no card cuts his links.
-      sessionOf(dan).setWantsSeat(false);
+      sessionOf(dan).presence.setWantsSeat(false);
       await room.pass(500);
       const told = listenForFaults(dan);
       await startLesson(room, ana, deadOrSlowLesson);

@@ -238,17 +238,17 @@ test('[T3] a guest gets each keyframe only once, and a delta inside a delta is r
   inRoom(
     async (room, [, ben, cleo]) => {
       await room.pass(5_000);
-      const { id, guard, traceReceiver } = sessionOf(cleo);
-      const onDelta = vi.spyOn(traceReceiver, 'onDelta');
+      const { id, network, traces } = sessionOf(cleo);
+      const onDelta = vi.spyOn(traces.receiver, 'onDelta');
       room.onPoll = () =>
-        sessionOf(cleo).router.send(sessionOf(ben).id, { type: 'keyframeWanted' });
+        sessionOf(cleo).network.router.send(sessionOf(ben).id, { type: 'keyframeWanted' });
       const { published, got } = await compareBatches(room, ben, cleo);
       room.onPoll = () => undefined;
       expect(got).toHaveLength(published.length);
       const fromBen = onDelta.mock.calls.filter(([from]) => from === ben.memberId);
       expect(fromBen.length).toBeLessThanOrEqual(7);
 
-      const refuse = vi.spyOn(guard.budgets, 'refuse');
+      const refuse = vi.spyOn(network.guard.budgets, 'refuse');
       const wrap = (text: Uint8Array) => sectionOfBody('traceDelta', present(encodeDelta(text)));
       sessionOf(ben).mesh.send(id, [wrap(wrap(utf8ToBytes('{"type":"steps"}')).bytes)]);
       await room.pass(500);

@@ -322,7 +322,7 @@ if (isFullSize) {
       const printer = printerControllerOf(first);
       const follower = first.tab.app?.groupActions as GroupFollower;
       present(follower.entry).allows = () => true;
-      void session.configStore.update(() => ({ presenter: session.id }));
+      void session.config.store.update(() => ({ presenter: session.id }));
       void openPrinter(printer, 'fencing');
       await waitFor(room, screenWaitMsMax, () => session.presenter && printer.instance);
       const start = initialLessonRun(aNewDiskLesson, [{ role: 'A', id, isBot: false }], 1);

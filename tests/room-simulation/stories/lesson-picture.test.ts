@@ -54,7 +54,7 @@ async function watch(room: SimulatedRoom, look: () => void, isOver: () => unknow
 test('all screens show a press at once, also by relay, after a reload, and in a freeze', () =>
   inLobby(async (room, [wall, ben, cleo]) => {
     await begin(room, twoAreLeftLesson);
-    void sessionOf(wall).configStore.update(() => ({ relayed: true }));
+    void sessionOf(wall).config.store.update(() => ({ relayed: true }));
     const dan = room.invite();
     await expectOnScreens(room, room.people, conditionOfBen, 'running');
     await playTurn(room, ben);

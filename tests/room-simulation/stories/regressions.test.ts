@@ -435,7 +435,7 @@ describe('large rooms', () => {
 
   test('with a relay tree, a member is gone whom the server loses before its links end', () =>
     inRoom(async (room, [ana, , cleo]) => {
-      void sessionOf(ana).configStore.update(() => ({ relayed: true }));
+      void sessionOf(ana).config.store.update(() => ({ relayed: true }));
       await room.pass(1_000);
       for (const { connection } of present(cleo.tab.page).channels) connection?.stall(1_000);
       cleo.tab.close();

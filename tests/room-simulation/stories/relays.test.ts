@@ -13,7 +13,7 @@ import {
   screenWaitMsMax,
 } from './helpers/story.ts';
 
-const parentOf = (person: Person) => sessionOf(person).relays.messenger.parent;
+const parentOf = (person: Person) => sessionOf(person).network.relays.messenger.parent;
 const linksOf = (person: Person): number =>
   sessionOf(person)
     .mesh.links()
@@ -42,7 +42,7 @@ test('watchers get all broadcasts along a tree, which repairs itself when one le
     async (room, [ana, ben]) => {
       const voters = [...room.people];
       // The facilitator's tab does this by itself once there are too many people for all links.
-      void sessionOf(ana).configStore.update(() => ({ relayed: true }));
+      void sessionOf(ana).config.store.update(() => ({ relayed: true }));
       const watchers = [room.invite(), room.invite(), room.invite()];
       await expectOnScreens(room, watchers, epochOn, 1);
       await expectTree(room, voters, watchers);

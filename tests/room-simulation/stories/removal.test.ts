@@ -411,7 +411,7 @@ test('[T7] a former member who misses a roll call in the hall comes back without
 test('[T7] in a room with relays, a removed member is present on no screen, so nobody takes it for a parent', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
     const { id } = sessionOf(cleo);
-    void sessionOf(ana).configStore.update(() => ({ relayed: true }));
+    void sessionOf(ana).config.store.update(() => ({ relayed: true }));
     await room.pass(1_000);
     // Like a script, her tab does not leave by itself.
     cleo.device.sleep();

@@ -277,8 +277,8 @@ test('relays that strangers caused end when they have left, also after a reload'
     async (room, [ana]) => {
       const isRelayed = () => ana.view?.header.relayed;
       // So the sockets count as linked. As many real tabs would take a minute.
-      const { relays, seat } = sessionOf(ana);
-      vi.spyOn(relays, 'keyOf').mockReturnValue(seat.signer.publicKey);
+      const { network, seat } = sessionOf(ana);
+      vi.spyOn(network.relays, 'keyOf').mockReturnValue(seat.signer.publicKey);
       const leave = await crowdIn(room, fullMeshMembersMax);
       leave();
       ana.tab.reload();
@@ -294,8 +294,8 @@ test.each(['stays', 'has gone'])('relays that a deputy has ordered end if the fo
     void room.facilitatorActions.delegate(sessionOf(ben).id);
     await room.pass(3_000);
     const isRelayed = () => ben.view?.header.relayed;
-    const { relays, seat } = sessionOf(ben);
-    const keyOf = vi.spyOn(relays, 'keyOf').mockReturnValue(seat.signer.publicKey);
+    const { network, seat } = sessionOf(ben);
+    const keyOf = vi.spyOn(network.relays, 'keyOf').mockReturnValue(seat.signer.publicKey);
     const leave = await crowdIn(room, fullMeshMembersMax);
     expect(isRelayed()).toBe(true);
     leave();

@@ -33,10 +33,10 @@ const waitForScreen = (room, person) =>
 
 /** Sends a report in the name of the client of `sender`. */
 function forgeReport(sender, fields) {
-  const { run, router, clock } = sessionOf(sender);
+  const { run, network, clock } = sessionOf(sender);
   const head = { cluster: run.setting.cluster, client: run.client, now: Math.floor(clock.now()) };
   const report = { type: 'operations', since: 0, upTo: 0, total: 0, operations: [] };
-  router.broadcast({ ...report, ...head, ...fields });
+  network.router.broadcast({ ...report, ...head, ...fields });
 }
 
 function forgedRead(sender, value, number = 0) {

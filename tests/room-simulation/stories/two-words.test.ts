@@ -292,11 +292,11 @@ describe('hotstuff', () => {
 /** Makes a person's tab tell screens another word than its replica holds: in its traces, or beside its proofs. */
 function mislabel(forger: Person, where: 'traces' | 'proofs'): void {
   const forge = (text: string) => text.replaceAll(second, 'forgery');
-  const { traceSender, forensics } = sessionOf(forger);
-  const sendTrace = traceSender.send.bind(traceSender);
+  const { traces, forensics } = sessionOf(forger);
+  const sendTrace = traces.sender.send.bind(traces.sender);
   const items = forensics.gossipItems.bind(forensics);
   if (where === 'traces') {
-    vi.spyOn(traceSender, 'send').mockImplementation((run, bytes, batch) =>
+    vi.spyOn(traces.sender, 'send').mockImplementation((run, bytes, batch) =>
       sendTrace(run, new TextEncoder().encode(forge(new TextDecoder().decode(bytes))), batch),
     );
   } else {

@@ -216,12 +216,12 @@ describe('turns', () => {
   test('a seat that declares lies without pause makes the room write neither fast nor not at all', () =>
     inRoom(async (room, [, ben]) => {
       await room.pass(2 * turnMs);
-      const { router, run } = sessionOf(ben);
+      const { network, run } = sessionOf(ben);
       const { cluster } = present(run).setting;
       let count = 0;
       room.onPoll = () => {
         const behaviours = [{ what: `G${1 + (count++ % 2)}`, to: null, with: [], when: null }];
-        router.broadcast({
+        network.router.broadcast({
           type: 'declared',
           cluster,
           behaviours,
@@ -308,7 +308,7 @@ describe('rest', () => {
     test('with relays, a newcomer wakes all tabs, and watchers see the writes', () =>
       inRoom(
         async (room) => {
-          void sessionOf(room.founder).configStore.update(() => ({ relayed: true }));
+          void sessionOf(room.founder).config.store.update(() => ({ relayed: true }));
           const watcher = room.invite();
           await expectOnScreens(room, [watcher], epochOn, 1);
           await room.pass(restedMs);
@@ -344,7 +344,7 @@ describe('rest', () => {
       const session = sessionOf(ben);
       const { idle } = session.writer;
       const before = idle.catchUpMessages();
-      const broadcast = vi.spyOn(session.router, 'broadcast');
+      const broadcast = vi.spyOn(session.network.router, 'broadcast');
       session.setSecret(true);
       performAction(ben, { type: 'crash' });
       idle.note('write');
@@ -358,7 +358,7 @@ describe('a short rest', () => {
     performAction(person, { type: 'send', command: putLunch(word) });
   const lunchOn = (person: Person) => storeOn(person).lunch;
   const announce = (person: Person, subject: 'write' | 'lie' | 'fault', agoMs = 0) =>
-    sessionOf(person).router.broadcast({ type: 'active', subject, agoMs });
+    sessionOf(person).network.router.broadcast({ type: 'active', subject, agoMs });
   /** Plays `story` in a room of four people that has written twice. */
   const inWritingRoom = (story: Parameters<typeof inRoom>[0], protocol: ProtocolName = 'raft') =>
     inRoom(

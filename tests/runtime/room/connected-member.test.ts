@@ -105,7 +105,7 @@ afterEach(() => {
 
 test('[T2] a removed member gets the signed policy, then loses its links, and gets no new ones', async () => {
   const { id, seat } = eve.session;
-  await ana.session.configStore.updateDoor((door) => ({ ...door, removed: [id] }));
+  await ana.session.config.store.updateDoor((door) => ({ ...door, removed: [id] }));
   await allFollowAna(ben, eve);
   await pass(disconnectGraceMs);
   await waitUntil('its links are gone', () => linksOf(eve).length === 0);
@@ -116,7 +116,7 @@ test('[T2] a removed member gets the signed policy, then loses its links, and ge
 
 test('[T2] a lock holds on the links: a spare key stays out, and a member on the list comes back', async () => {
   const admitted = [ben.session.id, eve.session.id];
-  await ana.session.configStore.updateDoor((door) => ({ ...door, entry: 'locked', admitted }));
+  await ana.session.config.store.updateDoor((door) => ({ ...door, entry: 'locked', admitted }));
   await allFollowAna(ben, eve);
   const { id, seat } = eve.session;
   eve.session.leave('it left the room');
@@ -132,16 +132,16 @@ test('[T1] a guest who claims to be the founder gets nothing, also from a tab th
   const cleo = await enter(newTestKeys(), 'Cleo');
   const mallory = await enter(keys, 'Mallory');
   await waitUntil('they are linked', () => linksOf(mallory).includes(cleo.session.id));
-  mallory.session.router.broadcast({
+  mallory.session.network.router.broadcast({
     type: 'roomConfig',
     signed: await signInitialConfig(code, {}, keys),
   });
-  await waitUntil('it is refused', () => cleo.session.guard.budgets.refused.has(keys.id));
+  await waitUntil('it is refused', () => cleo.session.network.guard.budgets.refused.has(keys.id));
   expect([cleo.session.roomConfig, cleo.session.facilitators]).toEqual([null, [founder.id]]);
 });
 
 test('[T1] without the founder a freeze ends, whatever a guest reports, and then all is as before', async () => {
-  await ana.session.configStore.update(() => ({ frozen: 1 }));
+  await ana.session.config.store.update(() => ({ frozen: 1 }));
   await allFollowAna(ben, eve);
   await waitUntil('it is frozen', () => ben.session.isFrozen);
   ana.session.leave('it left the room');
@@ -151,7 +151,7 @@ test('[T1] without the founder a freeze ends, whatever a guest reports, and then
     wantsSeat: true,
     linkedWith: [founder.id],
   } satisfies RoomMessage;
-  eve.session.presence.introduce = () => eve.session.router.broadcast(lie);
+  eve.session.presence.introduce = () => eve.session.network.router.broadcast(lie);
   eve.session.presence.introduce();
   await pass(roomAbandonedAfterMs + 2_000);
   expect(ben.session.isFrozen).toBe(false);
@@ -171,7 +171,7 @@ test('[T5] a flood at one guest closes that link for a minute, also after a relo
   mallory.mesh.send(ben.session.id, Array<typeof junk>(100).fill(junk));
   await waitUntil('Ben closes the link', () => !linksOf(ben).includes(keys.id));
   await pass(1_000);
-  const { floodReports } = ana.session;
+  const { floodReports } = ana.session.network;
   await waitUntil('Ana is told', () => floodReports.reportersOf(keys.id).length > 0);
   expect(floodReports.reportersOf(keys.id)).toEqual([ben.session.id]);
   expect(linksOf(ana)).toContain(keys.id);
@@ -187,8 +187,9 @@ test('[T5] a flood at one guest closes that link for a minute, also after a relo
 
 test('[T5] reports with numbers that a liar has driven beyond their bounds mute nobody', async () => {
   const end = { cluster: '0'.repeat(16), index: 2 ** 53, state: '0'.repeat(64) };
-  for (let i = 0; i < 30; i++) eve.session.router.send(ben.session.id, { type: 'ended', ...end });
-  const { budgets } = ben.session.guard;
+  for (let i = 0; i < 30; i++)
+    eve.session.network.router.send(ben.session.id, { type: 'ended', ...end });
+  const { budgets } = ben.session.network.guard;
   await waitUntil('all are refused', () => budgets.refused.get(eve.session.id) === 30);
   expect(budgets.isMuted(eve.session.id)).toBe(false);
 });
@@ -198,9 +199,9 @@ test('[T6] a replica that is secretly cut off answers a watcher no more than a c
   let requests = 0;
   const run = { membership: { members: [] }, isReadyFor: () => true, deliver: () => requests++ };
   const ask = (): void => {
-    session.run = run as unknown as EpochRun;
-    session.relays.messenger.onSection(eve.session.id, sectionOfSize('request'));
-    session.run = null;
+    session.epochs.run = run as unknown as EpochRun;
+    session.network.relays.messenger.onSection(eve.session.id, sectionOfSize('request'));
+    session.epochs.run = null;
   };
   session.mesh.setFault({ ...noLinkFault(ana.session.id), cut: 'both' });
   ask();

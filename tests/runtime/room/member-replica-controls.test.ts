@@ -12,6 +12,7 @@ import { FakeMeshTransport } from '../mesh/fake-mesh-transport.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { r } from '../../protocols/fixtures/ids.ts';
 import { present } from '../../setup/present.ts';
+import type { SessionOptions } from '#runtime/room/session-options.ts';
 import { memoryStorage } from './memory-storage.ts';
 
 const tabStorage = memoryStorage();
@@ -33,6 +34,8 @@ function tab({ isInExperiment = false } = {}) {
     machine: { crash: vi.fn() },
   };
   const seat = { id: self, get: vi.fn(), put: vi.fn() };
+  /** The number of faulty links at each declaration. */
+  const declared: number[] = [];
   const session = {
     id: self,
     storage: new MemberStorage({ platform, seat, code }),
@@ -41,18 +44,13 @@ function tab({ isInExperiment = false } = {}) {
     roomConfig: { lies: true },
     desk: { perform: () => undefined },
     forensics: { behave: vi.fn() },
+    writer: { idle: { noteAction: () => undefined } },
+    traces: { reporter: { declare: () => declared.push(mesh.ownFaults.length) } },
+    emit: () => undefined,
+    changed: () => undefined,
   };
-  /** The number of faulty links at each declaration. */
-  const declared: number[] = [];
-  const controls: MemberReplicaControls = new MemberReplicaControls(
-    session as unknown as RoomSession,
-    {
-      emit: () => undefined,
-      isInExperiment: () => isInExperiment,
-      onAction: () => undefined,
-      declare: () => declared.push(controls.settings.faults.length),
-    },
-  );
+  const group = { order: isInExperiment ? { experiment: {} } : {} } as SessionOptions['group'];
+  const controls = new MemberReplicaControls(session as unknown as RoomSession, { group });
   return { mesh, controls, declared, run, session };
 }
 

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import type { ProtocolName } from '#protocols/registry.ts';
-import { MembershipExchange, type MembershipClaim } from '#runtime/room/membership-exchange.ts';
+import {
+  MembershipExchange,
+  type MembershipClaim,
+} from '#runtime/room/epoch/membership-exchange.ts';
 import { Membership } from '#runtime/membership/membership.ts';
 import { browserPagePlatform } from '#runtime/platform/browser.ts';
 

@@ -3,7 +3,8 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberDirectory } from '#runtime/room/member-directory.ts';
 import { PresenceTracker } from '#runtime/room/presence.ts';
-import type { Seat } from '#runtime/room/seats/seats.ts';
+import type { RoomSession } from '#runtime/room/session.ts';
+import type { PartOptions } from '#runtime/room/session-options.ts';
 import { ManualClock } from '../mesh/manual-clock.ts';
 import { newTestKeys } from '../mesh/test-member.ts';
 
@@ -17,33 +18,27 @@ describe('a member', () => {
     sent = [];
     const keys = newTestKeys();
     members = new MemberDirectory();
-    presence = new PresenceTracker({
-      seat: { id: keys.id, name: 'Ana' } as unknown as Seat,
-      code: 'ABCDEF',
+    const options = {
+      seat: { id: keys.id, name: 'Ana' },
       clock: new ManualClock(),
-      wantsSeat: true,
-      members,
-      facilitatorPresence: { onMessageFrom: () => undefined },
-      router: { send: (to) => void sent.push(to), broadcast: () => undefined },
-      messenger: { linked: () => [ben], clusterMembers: null },
-      facilitators: () => [keys.id],
-      catchUpMessages: () => [],
-      changed: () => undefined,
-    });
+      linked: () => [ben],
+      send: (to: MemberId) => sent.push(to),
+    };
+    presence = new PresenceTracker({ members } as RoomSession, options as unknown as PartOptions);
   });
 
   test('is greeted once per link, and not again after a silence', () => {
-    presence.greet(ben, 1_000);
-    presence.greet(ben, 1_000);
+    presence.greet(ben, 1_000, () => []);
+    presence.greet(ben, 1_000, () => []);
     expect(sent).toEqual([ben]);
-    presence.greet(ben, 9_000);
+    presence.greet(ben, 9_000, () => []);
     expect(sent).toEqual([ben, ben]);
   });
 
   test('is present, though the signaling server dropped it while its link was silent', () => {
-    presence.greet(ben, 1_000);
+    presence.greet(ben, 1_000, () => []);
     members.note(ben, { present: false });
-    presence.greet(ben, 1_000);
+    presence.greet(ben, 1_000, () => []);
     expect(members.get(ben)?.present).toBe(true);
   });
 });

@@ -69,7 +69,7 @@ export class Attacker {
   #isStopped = false;
 
   constructor(session: RoomSession, plan: AttackPlan) {
-    const { run, seat, configStore, members } = session;
+    const { run, seat, config, members } = session;
     if (!run) throw new Error('the attacker has no epoch');
     const { protocol, cluster } = run.setting;
     if (!isBuiltIn(protocol)) throw new Error('the attacker knows only built-in protocols');
@@ -77,7 +77,7 @@ export class Attacker {
     const identity = forwardsFor ? identityOf(new Uint8Array(forwardsFor)) : seat.identity;
     this.role = role;
     this.#session = session;
-    this.#table = session.guard.table;
+    this.#table = session.network.guard.table;
     this.#plan = plan;
     this.#random = new SeededRandom(seed);
     this.#signer = createIdentitySigner(browserThreadPlatform, identity);
@@ -94,7 +94,7 @@ export class Attacker {
     );
     const { fuzzer } = this.#messages;
     fuzzer.remember('cluster', cluster);
-    fuzzer.remember('roomConfig', { type: 'roomConfig', signed: configStore.newest });
+    fuzzer.remember('roomConfig', { type: 'roomConfig', signed: config.store.newest });
     for (const { id } of members.all()) fuzzer.remember('id', id);
     const received = new Set<string>();
     onAcceptedMessage(session, (from, message) => {
@@ -207,5 +207,5 @@ const mayRelay = (rule: MessageRule): boolean => isRelayable(rule, '' as MemberI
 function ignoreRemoval(session: RoomSession): void {
   session.leave = () => undefined;
   session.mesh.leave = () => undefined;
-  session.configStore.offer = () => Promise.resolve(null);
+  session.config.store.offer = () => Promise.resolve(null);
 }

@@ -69,8 +69,8 @@ export class HallAttack {
     const members = [...room.honest, room.hostile.watcher, room.hostile.seat].map(({ id }) => id);
     const { code, version } = await host.tab.inPage(async ({ synod }, ids) => {
       if (!synod.screen) throw new Error('the facilitator is in no room');
-      const { configStore, seat, code } = synod.screen.session;
-      await configStore.updateDoor((door) => ({ ...door, hall: { members: ids } }));
+      const { config, seat, code } = synod.screen.session;
+      await config.store.updateDoor((door) => ({ ...door, hall: { members: ids } }));
       const kept = await seat.get('version');
       return { code, version: String(kept.ok && kept.value) };
     }, members);

@@ -18,7 +18,7 @@ export function onAcceptedMessage(
   session: RoomSession,
   taken: (from: MemberId, message: ClassifiedSection) => void,
 ) {
-  const { guard } = session;
+  const { guard } = session.network;
   const fromLink = guard.fromLink.bind(guard);
   const fromRelay = guard.fromRelay.bind(guard);
   const noting =
@@ -100,13 +100,13 @@ export class TabMonitor {
 
   /** The rows with a schema in this tab's table. */
   rows(protocol: ProtocolName): [type: string, rule: MessageRule][] {
-    const { table } = this.#screen.session.guard;
+    const { table } = this.#screen.session.network.guard;
     const types = [...allMessageSchemasOf(table, protocolNamed(protocol)).keys()];
     return types.map((type) => [type, table.ruleOf(type)]);
   }
 
   refusedOf(attacker: MemberId): number {
-    return this.#screen.session.guard.budgets.refused.get(attacker) ?? 0;
+    return this.#screen.session.network.guard.budgets.refused.get(attacker) ?? 0;
   }
 
   /** From now on, measures the time between the answers to this tab's writes. */
@@ -145,7 +145,7 @@ export class TabMonitor {
         ...entries.map(({ key, value }) => `The store of ${holder} has ${key} = ${value}`),
         ...honest.flatMap(({ summary }) => summary?.log.map(({ batch }) => batchText(batch)) ?? []),
       ],
-      muted: [...this.#taken.keys()].filter((id) => session.guard.budgets.isMuted(id)),
+      muted: [...this.#taken.keys()].filter((id) => session.network.guard.budgets.isMuted(id)),
     };
   }
 }

@@ -35,7 +35,8 @@ function installProbe(): void {
       // Read the disk last: everything that was sent or committed before must be there now.
       await page.journal.read();
       const { log, votesOnDisk, promises } = page.journal;
-      const refused = page.synod.screen?.session.guard.budgets.refused ?? new Map<string, number>();
+      const refused =
+        page.synod.screen?.session.network.guard.budgets.refused ?? new Map<string, number>();
       const atSignaling = [...refused].map(([from, count]) => `${count} refused of ${from}`);
       return {
         ...fold,

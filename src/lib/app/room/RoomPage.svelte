@@ -141,7 +141,7 @@
   const move: RoomMoveActions = {
     openNewRoom: () => void app.openNewRoom(),
     acceptInvitation: (invitation) => void app.acceptInvitation(invitation),
-    declineInvitation: (from) => screen.session.invitations.decline(from),
+    declineInvitation: (from) => screen.session.presence.invitations.decline(from),
   };
 
   const room: RoomActions = $derived({

@@ -119,7 +119,7 @@ export class RoomMember {
   #closeUnusedScreen(): void {
     this.#closeScreen();
     this.reach.giveDock(null);
-    this.session.traceReceiver.want('none');
+    this.session.traces.receiver.want('none');
   }
 
   #closeScreen(): void {

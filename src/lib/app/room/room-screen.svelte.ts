@@ -245,7 +245,7 @@ export class RoomScreen {
 
   #reportEpochLoss({ before, roomConfig }: RoomConfigUpdate): void {
     if (!before?.genesis) return;
-    const loss = epochLossOf(before, roomConfig, this.session.facilitatorPresence);
+    const loss = epochLossOf(before, roomConfig, this.session.presence.facilitators);
     // A lost epoch can return with its disks, because a facilitator's tab retries an order that lost a conflict.
     if (loss !== 'undone' && this.#lostEpoch && hasGenesis(roomConfig, this.#lostEpoch)) {
       this.#lostEpoch = null;
@@ -326,9 +326,9 @@ export class RoomScreen {
 
   /** A bot's screen opens in the middle of an epoch. The other replicas answer its request with their states. */
   #catchUp(): void {
-    const { run, reporter } = this.session;
+    const { run, traces } = this.session;
     if (run) this.#measurements.begin(run.setting);
-    for (const event of reporter.snapshot()) this.#onSessionEvent(event);
+    for (const event of traces.reporter.snapshot()) this.#onSessionEvent(event);
     // Nobody has noted which replicas were away during earlier lies, so these count as told.
     this.cluster.lies?.update(() => []);
     this.#askForTraces();
@@ -347,13 +347,13 @@ export class RoomScreen {
 
   /** Whether this screen always needs the full trace. Walls and facilitators do, to show time travel to the class. */
   get #showsAllSteps(): boolean {
-    const { isFacilitator, wantsSeat } = this.session;
+    const { isFacilitator, presence } = this.session;
     if (this.#handle.group) return false;
-    return (isFacilitator || !wantsSeat) && !this.seatChoice.isRemote;
+    return (isFacilitator || !presence.wantsSeat) && !this.seatChoice.isRemote;
   }
 
   #askForTraces(): void {
-    this.session.traceReceiver.want(this.#showsAllSteps || this.#isInspecting ? 'full' : 'brief');
+    this.session.traces.receiver.want(this.#showsAllSteps || this.#isInspecting ? 'full' : 'brief');
   }
 
   #publish(): void {

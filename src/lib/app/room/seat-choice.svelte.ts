@@ -53,17 +53,17 @@ export class SeatChoice {
 
   /** Copies `wantsSeat` from the session, where it can also change. */
   refresh(): void {
-    this.wantsSeat = this.#handle.session.wantsSeat;
+    this.wantsSeat = this.#handle.session.presence.wantsSeat;
   }
 
   #becomeWallIfDue(): void {
-    const { wantsSeat } = this.#handle.session;
+    const { wantsSeat } = this.#handle.session.presence;
     if (!this.#isLecture || !this.#isLarge || !this.#isLecturer || !wantsSeat) return;
     if (!this.#hasChosen.isSet()) this.#set(false);
   }
 
   #set(wantsSeat: boolean): void {
-    this.#handle.session.setWantsSeat(wantsSeat);
+    this.#handle.session.presence.setWantsSeat(wantsSeat);
     this.refresh();
   }
 

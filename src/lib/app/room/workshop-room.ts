@@ -26,7 +26,7 @@ export function workshopRoomOf(joined: JoinedRoom, saveRun: WorkshopRoom['saveRu
     hall,
     links,
     moderation,
-    isFacilitatorHere: (id) => session.facilitatorPresence.isHere(id),
+    isFacilitatorHere: (id) => session.presence.facilitators.isHere(id),
     openReplica: (hooks) => tabLessonReplica(joined, hooks),
     knownFaultsOf: (players) => ({
       convicted: players.filter((id) =>

@@ -322,7 +322,7 @@ export class App<Code extends MemberCode = typeof import('#app/room/member-bundl
       this.place = { at: 'entering' };
       this.#link = invitation;
       const seat = await openSeatByName(this.platform, invitation.code, name);
-      await this.#enterWithSeat(seat, session.wantsSeat ? 'as usual' : 'to watch');
+      await this.#enterWithSeat(seat, session.presence.wantsSeat ? 'as usual' : 'to watch');
     });
   }
 

@@ -307,7 +307,7 @@ export class OwnTabs {
 
   #takeFile(source: string): void {
     const session = this.#host?.session;
-    if (!session?.wantsSeat) return;
+    if (!session?.presence.wantsSeat) return;
     const protocol = session.run?.setting.protocol ?? session.roomConfig?.protocol;
     if (protocol !== 'own') return;
     session.files.choose({ origin: 'draft', source, passed: [] });

@@ -135,7 +135,7 @@ export class GroupCoordinator implements CoordinatorHandle {
     const coordinator = firstFacilitatorOf(this.#session);
     if (!code || !coordinator) return;
     if (coordinator === this.#session.id) this.#onFormAnew(code);
-    else this.#session.router.send(coordinator, { type: 'groupAnew', code });
+    else this.#session.network.router.send(coordinator, { type: 'groupAnew', code });
   }
 
   get #now(): number {
@@ -340,11 +340,11 @@ export class GroupCoordinator implements CoordinatorHandle {
   }
 
   #sendTable(receivers: readonly MemberId[]): void {
-    const { id: self, isFacilitator, facilitators, router } = this.#session;
+    const { id: self, isFacilitator, facilitators, network } = this.#session;
     const table = this.#editor?.table;
     const others = receivers.filter((id) => id !== self && facilitators.includes(id));
     if (table && isFacilitator && others.length > 0)
-      router.multicast(others, { type: 'groupTable', table });
+      network.router.multicast(others, { type: 'groupTable', table });
   }
 
   /** Sends each tab its group assignment, if that has changed or the tab has sent a new status. */
@@ -370,7 +370,7 @@ export class GroupCoordinator implements CoordinatorHandle {
       if (isSame(assignment, contact.sent)) continue;
       contact.sent = assignment;
       if (via === 'hall') this.#hall.sendAssignment(id, assignment);
-      else this.#session.router.send(id, { type: 'groupAssignment', assignment });
+      else this.#session.network.router.send(id, { type: 'groupAssignment', assignment });
     }
   }
 

@@ -22,7 +22,7 @@ export function groupChannelOverLink({
     isCoordinatorHere: () => firstFacilitatorOf(session) !== null,
     send(status) {
       const to = firstFacilitatorOf(session);
-      if (to && to !== session.id) session.router.send(to, { type: 'groupStatus', status });
+      if (to && to !== session.id) session.network.router.send(to, { type: 'groupStatus', status });
     },
     rollCall: () => rollCall.step,
     answerRollCall: (code) => rollCall.answer(code),

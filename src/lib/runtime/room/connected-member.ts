@@ -52,12 +52,12 @@ export function openConnectedMember(given: ConnectedMemberOptions): ConnectedMem
     isAcceptableKey: crypto.isAcceptableKey,
     incarnation: seat.pageIncarnation,
     admits: (member): true | CloseReason => {
-      if (session.guard.budgets.isMuted(member.id)) return mutedCloseReason;
+      if (session.network.guard.budgets.isMuted(member.id)) return mutedCloseReason;
       return refusal(member.id) ?? admits?.(member) ?? true;
     },
     meter: {
-      count: (from, type, bytes) => session.guard.count(from, type, bytes),
-      refuse: (from) => session.guard.budgets.refuse(from, 'invalid'),
+      count: (from, type, bytes) => session.network.guard.count(from, type, bytes),
+      refuse: (from) => session.network.guard.budgets.refuse(from, 'invalid'),
     },
     clock,
     timeoutClock,
@@ -68,7 +68,7 @@ export function openConnectedMember(given: ConnectedMemberOptions): ConnectedMem
     mesh: new FaultyMesh(mesh, { clock, random }),
     dialler: {
       dial: (member, tab) => {
-        if (session.guard.budgets.isMuted(member)) return;
+        if (session.network.guard.budgets.isMuted(member)) return;
         if (mayDial?.(member, tab) ?? true) mesh.announce(member);
       },
       drop: (member, why) => mesh.drop(member, why),
@@ -95,13 +95,12 @@ export function openConnectedMember(given: ConnectedMemberOptions): ConnectedMem
 
 /** Why the door keeps `member` out, in words; `null` if it lets it in. A bot enters with the person of its tab. */
 function refusalOf(session: RoomSession, member: MemberId): CloseReason | null {
-  const { policy, roomConfig } = session;
+  const { policy } = session;
   const own = admissionOf(policy, member);
-  const tab = roomConfig?.bots.find(({ id }) => id === member)?.tab;
-  const admission = own === 'removed' || !tab ? own : admissionOf(policy, tab);
+  const admission = own === 'removed' ? own : admissionOf(policy, session.tabOf(member));
   if (admission !== 'admitted') return refusals[admission];
   // Admit a newly announced deputy. A tab back from the hall has a stale config, and may have no other source for the
   // new one.
-  if (session.configStore.isAnnouncedDeputy(member)) return null;
+  if (session.config.store.isAnnouncedDeputy(member)) return null;
   return session.isInHall(member) ? 'it went to the hall' : null;
 }

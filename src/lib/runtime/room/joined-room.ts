@@ -19,14 +19,9 @@ export type ScreenSession = Pick<
   | 'door'
   | 'isInHall'
   | 'trustedFacilitators'
-  | 'facilitatorPresence'
-  | 'invitations'
-  | 'pairing'
   | 'moderation'
   | 'links'
   // This member.
-  | 'wantsSeat'
-  | 'setWantsSeat'
   | 'cameBackWiped'
   | 'isSecret'
   | 'setSecret'
@@ -46,8 +41,15 @@ export type ScreenSession = Pick<
     'view' | 'watch' | 'mayStep' | 'isPlainFreeze' | 'isUnanswered'
   >;
   readonly operations: Pick<RoomSession['operations'], 'catchUpWithAll' | 'forgetKnown'>;
-  readonly reporter: Pick<RoomSession['reporter'], 'snapshot'>;
-  readonly traceReceiver: Pick<RoomSession['traceReceiver'], 'want'>;
+  readonly config: Pick<RoomSession['config'], 'pairing'>;
+  readonly presence: Pick<
+    RoomSession['presence'],
+    'facilitators' | 'invitations' | 'wantsSeat' | 'setWantsSeat'
+  >;
+  readonly traces: {
+    readonly reporter: Pick<RoomSession['traces']['reporter'], 'snapshot'>;
+    readonly receiver: Pick<RoomSession['traces']['receiver'], 'want'>;
+  };
 };
 
 /** A member's session in a room, with all that belongs to it. */

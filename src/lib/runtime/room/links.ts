@@ -20,7 +20,7 @@ export class RoomLinks {
 
   /** The links that this member needs, by peer. A room with relays drops the others on purpose. */
   needed(): ReadonlyMap<MemberId, LinkStatus> {
-    const needed = this.all().filter((link) => this.#session.relays.needs(link));
+    const needed = this.all().filter((link) => this.#session.network.relays.needs(link));
     return new Map(needed.map((link) => [link.peer, link]));
   }
 
@@ -36,7 +36,7 @@ export class RoomLinks {
 
   /** The public key that `member` has proved to this page; `null` before that. */
   keyOf(member: MemberId): Uint8Array | null {
-    return this.#session.relays.keyOf(member);
+    return this.#session.network.relays.keyOf(member);
   }
 
   /** Whether `member` has proved its key to this page, over a link or by relay. A bare socket at the server has not. */
@@ -64,16 +64,16 @@ export class RoomLinks {
 
   /** The messages that the guard has refused, counted by sender. */
   get refused(): ReadonlyMap<MemberId, number> {
-    return this.#session.guard.budgets.refused;
+    return this.#session.network.guard.budgets.refused;
   }
 
   /** Whether this tab ignores `member` for now, because it has exceeded its rate limit. */
   isMuted(member: MemberId): boolean {
-    return this.#session.guard.budgets.isMuted(member);
+    return this.#session.network.guard.budgets.isMuted(member);
   }
 
   /** The members who report that `member` has exceeded its rate limit. */
   floodReportersOf(member: MemberId): readonly MemberId[] {
-    return this.#session.floodReports.reportersOf(member);
+    return this.#session.network.floodReports.reportersOf(member);
   }
 }

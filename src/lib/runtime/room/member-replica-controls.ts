@@ -14,8 +14,11 @@ import {
   type ReplicaSettings,
 } from '#runtime/controls/actions.ts';
 import { linkFaultAfter, type LinkFault } from '#runtime/controls/link-fault.ts';
+import { otherPartitionSide } from '#runtime/membership/partition.ts';
+import type { RoomConfig } from './config/room-config.ts';
 import type { TabValue } from './seats/member-storage.ts';
 import type { RoomSession } from './session.ts';
+import type { SessionOptions } from './session-options.ts';
 import { integerSchema } from '#protocols/shared/contract/service/client.ts';
 
 export type ReplicaControlsEvent =
@@ -23,16 +26,6 @@ export type ReplicaControlsEvent =
   | { readonly type: 'sent'; readonly id: number | null; readonly command: ClientCommand }
   /** The user has set a link's fault. `fault` is the user's own setting; a partition may still cut the link. */
   | { readonly type: 'linkSet'; readonly fault: LinkFault };
-
-interface TabControlsOptions {
-  readonly emit: (event: ReplicaControlsEvent) => void;
-  /** Whether the member's group does an experiment. */
-  readonly isInExperiment: () => boolean;
-  /** Called before each action. */
-  readonly onAction: (action: ReplicaAction) => void;
-  /** Broadcasts the settings of this replica. */
-  readonly declare: () => void;
-}
 
 const storedDeviceSchema = v.strictObject({
   device: deviceSettingsSchema,
@@ -43,7 +36,7 @@ export class MemberReplicaControls implements ReplicaControls {
   /** Wipes the disk. The page sets it, because it must enter the room again with a new key; `null` if it cannot. */
   onWipe: (() => void) | null = null;
   readonly #session: RoomSession;
-  readonly #options: TabControlsOptions;
+  readonly #group: SessionOptions['group'];
   /** Stores the {@link device} settings, so that its injected faults survive a reload. */
   readonly #stored: TabValue<v.InferOutput<typeof storedDeviceSchema> | null>;
   #device: DeviceSettings;
@@ -51,9 +44,9 @@ export class MemberReplicaControls implements ReplicaControls {
   #heals: number | null;
   #isDeclarationDue = false;
 
-  constructor(session: RoomSession, options: TabControlsOptions) {
+  constructor(session: RoomSession, { group }: Pick<SessionOptions, 'group'>) {
     this.#session = session;
-    this.#options = options;
+    this.#group = group;
     this.#stored = session.storage.inTab('device', v.nullable(storedDeviceSchema));
     const stored = this.#stored.load();
     this.#device = stored?.device ?? faultlessDevice;
@@ -71,13 +64,13 @@ export class MemberReplicaControls implements ReplicaControls {
 
   /** Refuses all actions during an experiment, whichever button or key asks for them. */
   perform(action: ReplicaAction): void {
-    if (!this.#options.isInExperiment()) this.performRole(action);
+    if (this.#group?.order.experiment === undefined) this.performRole(action);
   }
 
   /** Performs an action that an experiment has dealt to this member. */
   performRole(action: ReplicaAction): void {
-    const { run, forensics, desk } = this.#session;
-    this.#options.onAction(action);
+    const { run, forensics, desk, writer } = this.#session;
+    writer.idle.noteAction(action);
     switch (action.type) {
       case 'crash':
         return run?.machine?.crash();
@@ -120,6 +113,13 @@ export class MemberReplicaControls implements ReplicaControls {
     if (isMissed) this.#heal();
   }
 
+  /** Cuts the links to the other side of the facilitator's partition, and restores all others that it had cut. */
+  followPartition(partition: RoomConfig['partition']): void {
+    const { id, mesh, facilitators, traces } = this.#session;
+    if (mesh.setOtherSide(otherPartitionSide(partition, id), facilitators))
+      traces.reporter.declare();
+  }
+
   /** Ends all lies. A disk that acknowledges writes too early counts as a lie; a slow disk does not. */
   stopLying(): void {
     this.#session.desk.perform({ type: 'unprepare' });
@@ -147,13 +147,13 @@ export class MemberReplicaControls implements ReplicaControls {
     const { faults } = this.settings;
     const others = run?.membership.members.filter((member) => member !== id) ?? [];
     for (const peer of others) mesh.setFault(linkFaultAfter(faults, { peer, cut: 'both' }));
-    this.#options.declare();
+    this.#declare();
   }
 
   #healLinks(): void {
     this.#session.desk.perform({ type: 'clear' });
     this.#session.mesh.heal();
-    this.#options.declare();
+    this.#declare();
   }
 
   #heal(): void {
@@ -166,13 +166,18 @@ export class MemberReplicaControls implements ReplicaControls {
     this.#device = device;
     this.#stored.save(device === faultlessDevice ? null : { device, heals: this.#heals });
     this.#session.run?.setDevice(device);
-    this.#options.declare();
+    this.#declare();
   }
 
   #setLink(fault: LinkFault): void {
     this.#session.mesh.setFault(fault);
     this.#declareSoon();
-    this.#options.emit({ type: 'linkSet', fault });
+    this.#session.emit({ type: 'linkSet', fault });
+  }
+
+  #declare(): void {
+    this.#session.traces.reporter.declare();
+    this.#session.changed();
   }
 
   /** Batches changes into one broadcast, because one button may change thirty links. */
@@ -181,7 +186,7 @@ export class MemberReplicaControls implements ReplicaControls {
     this.#isDeclarationDue = true;
     queueMicrotask(() => {
       this.#isDeclarationDue = false;
-      this.#options.declare();
+      this.#declare();
     });
   }
 
@@ -191,6 +196,6 @@ export class MemberReplicaControls implements ReplicaControls {
       command.op === 'get' && command.read !== 'log'
         ? run?.query(command.key, command.read)
         : run?.submit(toLogCommand(command));
-    this.#options.emit({ type: 'sent', id: id ?? null, command });
+    this.#session.emit({ type: 'sent', id: id ?? null, command });
   }
 }

@@ -13,7 +13,7 @@ import { deviceReportSchema } from './entry/device-report.ts';
 import { shareKeySchema } from '#runtime/membership/share-key.ts';
 import { slotsPerAnswerMax } from './accountability/divergence-detector.ts';
 import { diskLostSchema } from './seats/lost-disk.ts';
-import { membershipClaimSchema } from './membership-exchange.ts';
+import { membershipClaimSchema } from './epoch/membership-exchange.ts';
 import { fileClaimSchema, fileOfferSchema, sampleOrderSchema } from './files/messages.ts';
 import { gossipMessageSchemas } from './gossip/messages.ts';
 import { invitationSchema } from './invitations.ts';

@@ -1,15 +1,15 @@
-/** Keeps the member list up to date: announces this member, and records the announcements of the others. */
+/** Knows who is here. It announces this member, and keeps the member list by the server, the links and the others' announcements. */
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
-import type { Clock, TimerHandle } from '#runtime/platform/clock.ts';
-import type { FacilitatorPresence } from './config/facilitator-presence.ts';
-import type { DeviceReport } from './entry/device-report.ts';
+import type { LinkStatus } from '#runtime/mesh/transport.ts';
+import type { TimerHandle } from '#runtime/platform/clock.ts';
+import { FacilitatorPresence } from './config/facilitator-presence.ts';
+import { DeviceReporter, type DeviceReport } from './entry/device-report.ts';
 import { saveWantsSeat } from './entry/room-record.ts';
-import type { MemberDirectory } from './member-directory.ts';
+import { Invitations } from './invitations.ts';
 import type { RoomMessage } from './messages.ts';
-import type { RoomMessenger } from './relays/messenger.ts';
-import type { RoomRouter } from './router.ts';
-import type { Seat } from './seats/seats.ts';
+import type { RoomSession } from './session.ts';
+import type { PartOptions } from './session-options.ts';
 
 /** The debounce time for announcing changed links. The delay is never longer than {@link linksWaitMs}. */
 const linksQuietMs = 500;
@@ -22,37 +22,42 @@ const remindMs = 5_000;
 
 type Introduction = Extract<RoomMessage, { type: 'member' }>;
 
-export interface PresenceTrackerOptions {
-  readonly seat: Seat;
-  readonly code: string;
-  readonly clock: Clock;
-  readonly wantsSeat: boolean;
-  readonly members: MemberDirectory;
-  readonly facilitatorPresence: Pick<FacilitatorPresence, 'onMessageFrom' | 'onServerReport'>;
-  readonly router: Pick<RoomRouter, 'send' | 'broadcast'>;
-  readonly messenger: Pick<RoomMessenger, 'linked' | 'clusterMembers'>;
-  readonly facilitators: () => readonly MemberId[];
-  /** Returns the messages to send over a new link, after this member's introduction. */
-  readonly catchUpMessages: (peer: MemberId) => readonly RoomMessage[];
-  /** A member has changed. */
-  readonly changed: () => void;
-}
-
 export class PresenceTracker {
+  readonly facilitators: FacilitatorPresence;
+  readonly invitations: Invitations;
   /** Marks members that the signaling server lost while their link was up. They count as gone when the link ends. */
-  readonly onlyLinked = new MemberMap<boolean>();
-  readonly #options: PresenceTrackerOptions;
+  readonly #onlyLinked = new MemberMap<boolean>();
+  readonly #session: RoomSession;
+  readonly #options: PartOptions;
   readonly #greeted = new MemberMap<number | null>();
   #wantsSeat: boolean;
   #introducedAt = -Infinity;
   /** Link changes not announced yet: since when, and the timer that will announce them. */
   #pending: { readonly since: number; readonly timer: TimerHandle } | null = null;
 
-  constructor(options: PresenceTrackerOptions) {
-    const { seat, wantsSeat, members } = options;
+  constructor(session: RoomSession, options: PartOptions) {
+    const { seat, wantsSeat } = options;
+    this.#session = session;
     this.#options = options;
     this.#wantsSeat = wantsSeat;
-    members.note(seat.id, { name: seat.name, present: true, wantsSeat });
+    this.facilitators = new FacilitatorPresence({
+      ...options,
+      facilitators: () => session.facilitators,
+      isRelayed: () => session.network.relays.messenger.clusterMembers !== null,
+    });
+    this.invitations = new Invitations(this.facilitators);
+    session.members.note(seat.id, { name: seat.name, present: true, wantsSeat });
+  }
+
+  /** Broadcasts what this device can do and what it measures, until the first epoch. */
+  begin(): void {
+    const { self, facts, broadcast } = this.#options;
+    const over = (): boolean => this.#session.hasLeft || this.#session.run !== null;
+    const emit = (device: DeviceReport): void => {
+      broadcast(device);
+      this.onDevice(self, device);
+    };
+    if (facts) new DeviceReporter({ ...this.#options, emit, over }).begin();
   }
 
   get wantsSeat(): boolean {
@@ -60,30 +65,36 @@ export class PresenceTracker {
   }
 
   setWantsSeat(wantsSeat: boolean): void {
-    const { seat, code, members } = this.#options;
+    const { seat, code, members, run, changed } = this.#session;
     this.#wantsSeat = wantsSeat;
     void saveWantsSeat(seat, code, wantsSeat);
     members.note(seat.id, { wantsSeat });
     this.introduce();
+    void run?.startReplicaIfWanted();
+    changed();
   }
 
   /** Broadcasts this tab's links, and whether it wants a seat. */
   introduce(): void {
-    const { clock, router } = this.#options;
+    const { clock, broadcast } = this.#options;
     if (this.#pending) clock.clear(this.#pending.timer);
     this.#pending = null;
     this.#introducedAt = clock.now();
-    router.broadcast(this.#introduction());
+    broadcast(this.#introduction());
   }
 
-  /**
-   * Sends a heartbeat if one is due; call it every second or two. Without heartbeats, relayed messages find no route to
-   * this member, and a facilitator counts as gone.
-   */
-  remind(): void {
-    const { clock, messenger, seat, facilitators } = this.#options;
-    if (messenger.clusterMembers === null) return;
-    const mustWrite = !messenger.clusterMembers.has(seat.id) || facilitators().includes(seat.id);
+  /** Call it every second or two. */
+  tick(): void {
+    this.facilitators.tick();
+    this.invitations.tick();
+    this.#remind();
+  }
+
+  /** Sends a heartbeat if one is due. Without them, relayed messages find no route here, and a facilitator counts as gone. */
+  #remind(): void {
+    const { id, clock, network, isFacilitator } = this.#session;
+    const { clusterMembers } = network.relays.messenger;
+    const mustWrite = clusterMembers !== null && (!clusterMembers.has(id) || isFacilitator);
     if (mustWrite && clock.now() - this.#introducedAt >= remindMs) this.introduce();
   }
 
@@ -92,8 +103,8 @@ export class PresenceTracker {
    * broadcasting every change would take n³ messages.
    */
   linksChanged(): void {
-    const { clock, seat, messenger, members } = this.#options;
-    const linkedWith = messenger.linked();
+    const { clock, seat, members } = this.#session;
+    const linkedWith = this.#options.linked();
     if (!members.note(seat.id, { linkedWith })) return;
     const now = clock.now();
     const since = this.#pending?.since ?? now;
@@ -107,48 +118,49 @@ export class PresenceTracker {
    * Sends a member all that it may have missed, in one frame. `since`: when its link came up. Each link gets this
    * once: a member that was only silent for a while has lost nothing.
    */
-  greet(peer: MemberId, since: number | null): void {
-    const { members, router, catchUpMessages } = this.#options;
+  greet(peer: MemberId, since: number | null, missed: () => readonly RoomMessage[]): void {
     // The signaling server may have dropped this member while it was silent.
-    members.note(peer, { present: true });
+    this.#session.members.note(peer, { present: true });
     if (this.#greeted.get(peer) === since) return;
     this.#greeted.set(peer, since);
-    router.send(peer, this.#introduction(), ...catchUpMessages(peer));
+    this.#options.send(peer, this.#introduction(), ...missed());
   }
 
-  /** Broadcasts what this device can do, and what it measured. */
-  reportDevice(device: DeviceReport): void {
-    const { seat, router } = this.#options;
-    router.broadcast(device);
-    this.onDevice(seat.id, device);
+  /** Records that a link is not up. */
+  onLinkLost({ peer, state }: LinkStatus): void {
+    const session = this.#session;
+    this.facilitators.onLinkLost(peer);
+    // With relays, links are dropped on purpose. Then only the signaling server says who is gone.
+    const mustBeLinked = !session.roomConfig?.relayed || session.isInHall(peer);
+    const isGone = mustBeLinked || this.#onlyLinked.get(peer);
+    if (state === 'down' && isGone) session.members.note(peer, { present: false });
   }
 
   /** Records whether the signaling server reports a member as `present`. A member whose link is up stays present. */
-  onServerReport(
-    id: MemberId,
-    { name = '', present, isLinked }: { name?: string; present: boolean; isLinked: boolean },
-  ): void {
-    const { members, facilitatorPresence, changed } = this.#options;
-    facilitatorPresence.onServerReport(id, { present });
-    this.onlyLinked.set(id, isLinked && !present);
+  onServerReport(id: MemberId, { name = '', present }: { name?: string; present: boolean }): void {
+    const { members, links, network, clockStop, changed } = this.#session;
+    const isLinked = links.isUp(id);
+    if (present) network.relays.arrived(id);
+    this.facilitators.onServerReport(id, { present });
+    this.#onlyLinked.set(id, isLinked && !present);
     if (members.note(id, { name, present: present || isLinked, isAtServer: present })) changed();
+    clockStop.update();
   }
 
   onIntroduction(from: MemberId, { wantsSeat, linkedWith }: Introduction): void {
-    const { facilitatorPresence, members, changed } = this.#options;
-    facilitatorPresence.onMessageFrom(from);
+    const { members, changed } = this.#session;
+    this.facilitators.onMessageFrom(from);
     members.note(from, { wantsSeat, linkedWith, present: true });
     changed();
   }
 
   onDevice(from: MemberId, device: DeviceReport): void {
-    const { members, changed } = this.#options;
+    const { members, changed } = this.#session;
     members.note(from, { device });
     changed();
   }
 
   #introduction(): Introduction {
-    const { messenger } = this.#options;
-    return { type: 'member', wantsSeat: this.#wantsSeat, linkedWith: messenger.linked() };
+    return { type: 'member', wantsSeat: this.#wantsSeat, linkedWith: this.#options.linked() };
   }
 }

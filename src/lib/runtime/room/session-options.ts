@@ -8,6 +8,7 @@ import type { GroupMembership } from './split/handles.ts';
 import type { SeatFileOptions } from './files/seat-file.ts';
 import type { TabLagReport } from '#runtime/reports/machine.ts';
 import type { LinkDialer } from './relays/relay-manager.ts';
+import type { RoomMessage } from './messages.ts';
 import type { Seat } from './seats/seats.ts';
 import type { DeviceCapabilities, MemberPlatform } from '#runtime/tab/member-platform.ts';
 
@@ -37,4 +38,14 @@ export interface SessionOptions extends Pick<SeatFileOptions, 'draft'> {
   readonly dialler: LinkDialer;
   /** The key that a member proved over a link; `null` before its first link. */
   readonly keyOf: (member: MemberId) => Uint8Array | null;
+}
+
+/** What the session gives to its parts. Each uses only the fields that it declares. */
+export interface PartOptions extends SessionOptions {
+  readonly self: MemberId;
+  /** The peers whose links are up. */
+  readonly linked: () => MemberId[];
+  readonly send: (to: MemberId, ...messages: RoomMessage[]) => void;
+  readonly broadcast: (message: RoomMessage) => void;
+  readonly changed: () => void;
 }

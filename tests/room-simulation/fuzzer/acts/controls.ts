@@ -167,6 +167,6 @@ export const controlFuzzActions = {
   },
   'check the history': screenFuzzAction(1, ({ screen }) => void startCheck({ screen })),
   'change the wish for a seat': screenFuzzAction(1, ({ screen: { session } }) =>
-    session.setWantsSeat(!session.wantsSeat),
+    session.presence.setWantsSeat(!session.presence.wantsSeat),
   ),
 } satisfies Record<string, FuzzAction>;

@@ -152,7 +152,7 @@ export const facilitatorFuzzActions = {
   /** The next step of pairing a second device. */
   pair: facilitatorFuzzAction(2, ({ screen, room, random, oracle }) => {
     const { facilitatorActions } = screen;
-    const pairing = screen.session.pairing.state;
+    const pairing = screen.session.config.pairing.state;
     if (pairing.step !== 'offering') return facilitatorActions.offerPairing();
     const own = pairing.devices.find(({ id }) => !oracle.script?.owns(id));
     if (own) return facilitatorActions.confirmPairing(own.number);

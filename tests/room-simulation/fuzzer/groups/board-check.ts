@@ -217,4 +217,6 @@ export class BoardCheck {
 
 /** For somebody who is in no group. */
 const wantsPlace = ({ screen, link }: Person): boolean =>
-  screen ? !screen.session.isFacilitator && screen.session.wantsSeat : !link.includes('watch');
+  screen
+    ? !screen.session.isFacilitator && screen.session.presence.wantsSeat
+    : !link.includes('watch');

@@ -92,4 +92,4 @@ export async function collectVotes(
 
 /** Whether the screen of `person` offers answers: a wall and a screen that watches have none. */
 export const mayVote = ({ guest, screen, link }: Person): boolean =>
-  !link.includes('watch') && (guest !== null || screen?.session.wantsSeat === true);
+  !link.includes('watch') && (guest !== null || screen?.session.presence.wantsSeat === true);

@@ -24,7 +24,7 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', (
     const linksOn = ({ view }: Person) =>
       view?.members.filter(({ link }) => link?.state === 'up').length;
     await expectOnScreens(room, room.people, linksOn, 2);
-    const real = await waitFor(room, 1_000, () => session.configStore.newest);
+    const real = await waitFor(room, 1_000, () => session.config.store.newest);
     void ordersOf(cleo).delegate(session.id);
     void ordersOf(cleo).remove(session.founder);
     const door = { ...real.policy.door, removed: [session.founder] };
@@ -33,9 +33,10 @@ test('[T1] a guest cannot throw the founder out, by an order or by a goodbye', (
       { ...real.policy, number: 999, door },
       { ...real.policy, delegation },
     ]) {
-      session.router.broadcast({ type: 'roomConfig', signed: { ...real, policy } });
+      session.network.router.broadcast({ type: 'roomConfig', signed: { ...real, policy } });
     }
-    const refusedOn = (person: Person) => sessionOf(person).guard.budgets.refused.get(session.id);
+    const refusedOn = (person: Person) =>
+      sessionOf(person).network.guard.budgets.refused.get(session.id);
     await expectOnScreens(room, [ana, ben], refusedOn, 2);
     session.leave('a facilitator removed this member');
     cleo.tab.close();

@@ -29,7 +29,7 @@ const hallOn = ({ view }: Person) => ({ here: view?.hall.count, hands: view?.hal
 /** The founder opens the hall, and is only a screen. Resolves to the invitation, from `#` on. */
 async function openHall(room: SimulatedRoom): Promise<string> {
   void room.facilitatorActions.setHall(true);
-  sessionOf(room.founder).setWantsSeat(false);
+  sessionOf(room.founder).presence.setWantsSeat(false);
   await room.pass(1_000);
   const { hash } = new URL(viewOf(room.founder).header.inviteUrl);
   expect(hash).toContain('&hall');

@@ -178,7 +178,7 @@ describe('floods', () => {
           (one) => commandLineOn(one, 'put during = x')?.state,
           'done',
         );
-        expect(sessionOf(ben).guard.budgets.isMuted(sessionOf(cleo).id)).toBe(true);
+        expect(sessionOf(ben).network.guard.budgets.isMuted(sessionOf(cleo).id)).toBe(true);
         expect(viewOf(ben).vitals.refusedByPeer).toEqual([]);
         const note = 'Sent too much, says Ben. Your tab did not see it.';
         await expectOnScreens(room, [ana], (one) => floodNoteOn(one, cleo), note);

@@ -41,7 +41,7 @@ test('[T6] all screens show names with invisible joiners, and no guest can take 
   inLobby(async (room) => {
     for (const name of joinedNames) await admit(room, name);
     const theft = { type: 'member', name: 'Ana', wantsSeat: true, linkedWith: [] };
-    sessionOf(present(room.people.at(-1))).router.broadcast(theft as never);
+    sessionOf(present(room.people.at(-1))).network.router.broadcast(theft as never);
     await room.pass(500);
     void room.facilitatorActions.start();
     const seatsOn = ({ view }: Person) => view?.seats.map(({ name }) => name);
@@ -114,7 +114,7 @@ test('[T6] in the middle of a lesson, the facilitator blanks the wall, renames a
   inLobby(
     async (room, [ana, ben]) => {
       const eve = await admit(room, 'RUDE NAME');
-      sessionOf(ana).setWantsSeat(false);
+      sessionOf(ana).presence.setWantsSeat(false);
       const lessons = present(ana.screen?.lessons);
       const choice = { lesson: twoAreLeftLesson.id };
       void lessons.controls.dispatch({ type: 'start', choice, holder: null });

@@ -60,12 +60,12 @@ test('new links repeat no config, proof or file, and a latecomer gets one copy',
 test('[T5] an order that reached one member reaches all, though the first announcer never delivers', () =>
   inLobby(
     async (room, [ana, ben, cleo, dan]) => {
-      const { router } = sessionOf(ana);
+      const { router } = sessionOf(ana).network;
       router.multicast = (_, message) => {
         router.send(sessionOf(ben).id, message);
         sessionOf(ana).clock.setTimeout(() => router.send(sessionOf(cleo).id, message), 300);
       };
-      sessionOf(ben).gossip.onWanted = () => undefined;
+      sessionOf(ben).network.gossip.onWanted = () => undefined;
       void room.facilitatorActions.allowLies(false);
       await room.pass(gossipTimeoutMs);
       expect([cleo, dan].map(allowsLies)).toEqual([false, true]);
@@ -76,9 +76,9 @@ test('[T5] an order that reached one member reaches all, though the first announ
 
 test('a seat that gets the config of an epoch late learns who has cut it off', () =>
   inRoom(async (room, [ana, ben, cleo]) => {
-    const { configStore } = sessionOf(cleo);
-    const offer = configStore.offer.bind(configStore);
-    configStore.offer = () => Promise.resolve(null);
+    const { config } = sessionOf(cleo);
+    const offer = config.store.offer.bind(config.store);
+    config.store.offer = () => Promise.resolve(null);
     requestEpoch(ana, { state: 'empty' });
     await expectOnScreens(room, [ben], epochOn, 2);
     cutOff(ben, [cleo]);
@@ -95,7 +95,7 @@ if (isFullSize) {
   test('the seats do not all send each other an order that came along the relay tree', () =>
     inRoom(
       async (room, [ana]) => {
-        void sessionOf(ana).configStore.update(() => ({ relayed: true }));
+        void sessionOf(ana).config.store.update(() => ({ relayed: true }));
         const deputy = room.invite();
         await expectOnScreens(room, [deputy, room.invite()], epochOn, 1);
         void room.facilitatorActions.delegate(sessionOf(deputy).id);

@@ -124,7 +124,7 @@ test('a cut by a person hides the replica from a facilitator too, and her orders
 
 test('with relays, a facilitator and a watcher see both sides, and a guest with a seat sees one', () =>
   inRoom(async (room, [ana]) => {
-    void sessionOf(ana).configStore.update(() => ({ relayed: true }));
+    void sessionOf(ana).config.store.update(() => ({ relayed: true }));
     await expectOnScreens(room, [room.invite()], epochOn, 1);
     await cut(room, ana, [ana]);
     await expectOnScreens(room, room.people, sidesOn, ['Ana', 'Ben Cleo']);

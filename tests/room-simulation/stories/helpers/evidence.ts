@@ -31,9 +31,9 @@ export const evidenceOn = (viewer: Person): string[] =>
 
 /** Exports what was signed, as *Save what was signed* does. */
 export function saveTranscript(room: SimulatedRoom, owner: Person): Promise<string> {
-  const { forensics, configStore } = sessionOf(owner);
+  const { forensics, config } = sessionOf(owner);
   let text: string | null = null;
-  void forensics.transcript(present(configStore.newest)).then((saved) => (text = saved));
+  void forensics.transcript(present(config.store.newest)).then((saved) => (text = saved));
   return waitFor(room, screenWaitMsMax, (): string | null => text);
 }
 

@@ -177,7 +177,7 @@ export function waitForResult(
 /** The founder presses *Lead from your phone*. Resolves to the code on her screen. */
 export function offerPairing(room: SimulatedRoom): string {
   room.facilitatorActions.offerPairing();
-  const { state } = sessionOf(room.founder).pairing;
+  const { state } = sessionOf(room.founder).config.pairing;
   return present(state.step === 'offering' ? state.code : null);
 }
 

@@ -60,7 +60,7 @@ test('a guest in the lobby sees the chosen options, and a guest who gives up a s
         viewOf(viewer).members.filter(({ wantsSeat, hasLinked }) => wantsSeat && hasLinked).length;
       await expectOnScreens(room, [ana, ben], seats, 4);
       expect(viewOf(ana).seatPlan.missingBots).toBe(0);
-      sessionOf(ben).setWantsSeat(false);
+      sessionOf(ben).presence.setWantsSeat(false);
       await expectOnScreens(room, [ana, ben], seats, 3);
       expect(viewOf(ana).seatPlan).toMatchObject({ size: 4, missingBots: 1 });
     },

@@ -147,11 +147,11 @@ async function gather(): Promise<[leo: Tab, ben: Tab]> {
   const hub = new LoopbackHub(createMessagePorts());
   const leo = await open(await take('Leo', 'facilitator'), hub);
   await leo.facilitatorActions.addBots(2);
-  await vi.waitUntil(() => leo.session.relays.messenger.linked().length === 2, soon);
+  await vi.waitUntil(() => leo.session.network.relays.messenger.linked().length === 2, soon);
   await leo.facilitatorActions.start();
   await write(leo, 'by Leo');
   const ben = await open(await take('Ben', 'member'), hub, leo.seat.id);
-  await vi.waitUntil(() => ben.session.relays.messenger.linked().length === 3, soon);
+  await vi.waitUntil(() => ben.session.network.relays.messenger.linked().length === 3, soon);
   return [leo, ben];
 }
 
@@ -178,7 +178,7 @@ test('a start that follows the choices of the lobby at once has them all', async
     new LoopbackHub(createMessagePorts()),
   );
   await facilitatorActions.addBots(2);
-  await vi.waitUntil(() => session.relays.messenger.linked().length === 2, soon);
+  await vi.waitUntil(() => session.network.relays.messenger.linked().length === 2, soon);
   void facilitatorActions.chooseProfile('lecture');
   void facilitatorActions.chooseProtocol('vr');
   await facilitatorActions.start();

@@ -480,7 +480,7 @@ export class RoomLessons implements LessonActions {
         ? withMentionsResolved(earlierPageView(shown, earlier, topScores, run), this.nameOf)
         : present;
     const role =
-      lesson && known && participant && this.handle.own.wantsSeat && !earlier
+      lesson && known && participant && this.handle.own.presence.wantsSeat && !earlier
         ? ownRoleView(lesson, known, participant)
         : null;
     const own = view && role && personalViewOf(role, this.#votes.answerIn(view), this.nameOf);

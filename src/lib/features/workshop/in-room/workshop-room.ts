@@ -25,8 +25,7 @@ export interface LessonReplicaHooks {
 
 /** This member's own part in lessons. */
 interface OwnMember {
-  readonly wantsSeat: boolean;
-  setWantsSeat(wantsSeat: boolean): void;
+  readonly presence: { readonly wantsSeat: boolean; setWantsSeat(wantsSeat: boolean): void };
   /** Whether this tab withholds its faults and its evidence, because the roles are secret. */
   readonly isSecret: boolean;
   setSecret(isSecret: boolean): void;

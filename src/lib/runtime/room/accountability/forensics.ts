@@ -7,12 +7,11 @@ import { genericLie } from '#protocols/shared/byzantine/lie-ids.ts';
 import { declaredLies, ownLieId, type Behaviour } from '#protocols/shared/checking/behaviour.ts';
 import { deskLie, deskLieId } from '#protocols/shared/checking/desk-act.ts';
 import type { MemberId, ReplicaId } from '#protocols/shared/contract/ids.ts';
-import type { FileFailure } from '#protocols/shared/contract/sandbox.ts';
+import { hungWorkerFailure, type FileFailure } from '#protocols/shared/contract/sandbox.ts';
 import { transcriptLines } from '#protocols/shared/kit/evidence/transcript.ts';
 import { isSame } from '#protocols/shared/kit/same.ts';
 import { protocolNamed } from '#protocols/registry.ts';
 import type { MaybePromise } from '#runtime/host/crypto/signer.ts';
-import type { HelloSigner } from '#runtime/mesh/hello.ts';
 import {
   lieReportsMax,
   type NumberedLie,
@@ -23,7 +22,7 @@ import { EvidenceArchive, certificatesPerReplicaMax } from './evidence-archive.t
 import type { SignedRoomConfig } from '../config/room-config.ts';
 import type { EpochEvent, EpochRun } from '../epoch/epoch-run.ts';
 import type { GossipItem } from '../gossip/gossip.ts';
-import type { GossipSummary, GossipSummaryOf } from '../gossip/messages.ts';
+import type { GossipSummaryOf } from '../gossip/messages.ts';
 import { DivergenceDetector, type DigestQuestion } from './divergence-detector.ts';
 import {
   saveLostDisk,
@@ -37,10 +36,9 @@ import {
   emptyFaultDeclaration,
   type FaultDeclaration,
 } from '#runtime/reports/fault-declaration.ts';
-import type { DiskValue, MemberStorage } from '../seats/member-storage.ts';
-import type { SessionEvent } from '../session-events.ts';
+import type { DiskValue } from '../seats/member-storage.ts';
+import type { RoomSession } from '../session.ts';
 import type { ProgressReport } from '../traces/progress.ts';
-import type { PagePlatform } from '#runtime/platform/platform.ts';
 import { storedFormats } from '#runtime/version/formats.ts';
 
 /** How many of its replica's recent lies a tab keeps for the screen. */
@@ -59,17 +57,20 @@ const sourceIn = (behaviours: readonly Behaviour[]): string | undefined =>
 const withoutEdits = (behaviours: readonly Behaviour[]): readonly Behaviour[] =>
   behaviours.filter(({ what }) => what !== deskLieId);
 
-export interface ForensicsOptions {
-  readonly self: MemberId;
-  readonly signer: HelloSigner;
-  readonly platform: Pick<PagePlatform, 'crypto' | 'browserStorage'>;
-  readonly storage: MemberStorage;
-  readonly nameOf: (id: MemberId) => string;
-  readonly send: (to: MemberId, message: RoomMessage) => void;
-  readonly broadcast: (message: RoomMessage) => void;
-  readonly announce: (summary: GossipSummary) => void;
-  readonly emit: (event: SessionEvent) => void;
-}
+type ForensicsEvent = Extract<
+  EpochEvent,
+  {
+    type:
+      | 'evidence'
+      | 'content'
+      | 'executed'
+      | 'lies'
+      | 'ownLie'
+      | 'lostWrites'
+      | 'hung'
+      | 'liesMissing';
+  }
+>;
 
 export class RoomForensics {
   /** The epoch's evidence; `null` before the first epoch, and in protocols without signed statements. */
@@ -80,7 +81,7 @@ export class RoomForensics {
   lying: readonly Behaviour[] = [];
   /** The last custom lie that this tab's user has written in this epoch, even if it is no longer active. */
   ownLie: OwnLieReport | null = null;
-  readonly #options: ForensicsOptions;
+  readonly #session: RoomSession;
   /** The last cluster in which this replica has lied. The harm of a lie outlasts a closed tab, so the record does too. */
   readonly #liedIn: DiskValue<string>;
   readonly #declared = new Map<MemberId, FaultDeclaration>();
@@ -89,9 +90,9 @@ export class RoomForensics {
   #run: EpochRun | null = null;
   readonly #early = new FutureEpochMessages();
 
-  constructor(options: ForensicsOptions) {
-    this.#options = options;
-    this.#liedIn = options.storage.onDisk('lied-in', v.string());
+  constructor(session: RoomSession) {
+    this.#session = session;
+    this.#liedIn = session.storage.onDisk('lied-in', v.string());
   }
 
   /** Starts a new epoch: everybody counts as honest until a declaration or evidence says otherwise. */
@@ -103,7 +104,7 @@ export class RoomForensics {
     this.lying = [];
     this.ownLie = null;
     this.#divergence = new DivergenceDetector();
-    const { announce, emit } = this.#options;
+    const { network, emit } = this.#session;
     const { accountability: rules } = protocolNamed(run.setting.protocol);
     this.archive =
       rules &&
@@ -111,7 +112,9 @@ export class RoomForensics {
         genesis: run.genesis,
         cluster: run.setting.cluster,
         rules,
-        broadcast: ({ summary }) => announce(summary),
+        broadcast: ({ summary }) => {
+          if (!this.#session.isSecret) network.gossip.announce(summary);
+        },
         testify: () => run.machine?.testify(null) ?? Promise.resolve(null),
         wantContents: (digests) => run.machine?.wantContents(digests),
         convicted: (evidence) => emit({ type: 'convicted', evidence }),
@@ -121,23 +124,18 @@ export class RoomForensics {
     void this.#liedIn.load().then((cluster) => {
       if (cluster === this.#run?.setting.cluster) this.#declare({ hasLied: true });
     });
-    for (const lost of loadLostDisks(this.#options.platform.browserStorage)) {
+    for (const lost of loadLostDisks(this.#session.platform.browserStorage)) {
       if (lost.cluster === run.setting.cluster) void this.#onLostDisk(lost);
     }
     for (const { from, message } of this.#early.drain()) void this.receive(from, message);
   }
 
   /** Handles what the worker of this tab's replica reports. */
-  onReplicaEvent(
-    event: Extract<
-      EpochEvent,
-      { type: 'evidence' | 'content' | 'executed' | 'lies' | 'ownLie' | 'lostWrites' }
-    >,
-  ): void {
+  onReplicaEvent(event: ForensicsEvent): void {
     switch (event.type) {
       case 'evidence':
-        this.archive?.held(this.#options.self, event.evidence);
-        return this.#options.emit({ type: 'changed' });
+        this.archive?.held(this.#session.id, event.evidence);
+        return this.#session.changed();
       case 'content':
         return this.#offerContents([event.content]);
       case 'executed':
@@ -146,13 +144,20 @@ export class RoomForensics {
         return this.#declare({ lostWrites: true });
       case 'ownLie':
         return this.#onOwnLie(event);
+      case 'hung':
+        // If the replica hung while it ran a custom lie, blame the lie: disable it and restart.
+        if (this.#endOwnLie(hungWorkerFailure)) void this.#run?.restart();
+        return;
+      case 'liesMissing':
+        // The worker cannot run the lies, so withdraw the declaration: no screen may show an honest replica as a liar.
+        return this.behave([]);
       case 'lies': {
         const total = (this.lies.at(-1)?.number ?? 0) + event.count;
         const first = total - event.lies.length + 1;
         const numbered = event.lies.map((lie, i) => ({ ...lie, number: first + i }));
         this.lies = [...this.lies, ...numbered].slice(-liesMax);
         this.#declareFirstLie();
-        return this.#options.emit({ type: 'changed' });
+        return this.#session.changed();
       }
     }
   }
@@ -189,7 +194,7 @@ export class RoomForensics {
   }
 
   /** Disables a custom lie that has failed, so that a restart does not run it again. Returns whether one was active. */
-  endOwnLie(failure: FileFailure): boolean {
+  #endOwnLie(failure: FileFailure): boolean {
     const others = this.lying.filter(({ what }) => what !== ownLieId);
     if (!this.ownLie || others.length === this.lying.length) return false;
     this.ownLie = { ...this.ownLie, failure };
@@ -203,12 +208,12 @@ export class RoomForensics {
     const kept = [...before.sent, ...sent].slice(-lieReportsMax);
     this.ownLie = { ...before, sent: kept };
     if (before.sent.length === 0 && kept.length > 0) this.#declareLies();
-    if (failure) this.endOwnLie(failure);
-    this.#options.emit({ type: 'changed' });
+    if (failure) this.#endOwnLie(failure);
+    this.#session.changed();
   }
 
   #declareFirstLie(): void {
-    if (!this.#run || this.declarationOf(this.#options.self).hasLied) return;
+    if (!this.#run || this.declarationOf(this.#session.id).hasLied) return;
     void this.#liedIn.save(this.#run.setting.cluster);
     this.#declare({ hasLied: true });
   }
@@ -216,7 +221,7 @@ export class RoomForensics {
   #declareLies(): void {
     const hasLied = (this.ownLie?.sent.length ?? 0) > 0;
     this.#declare({ behaviours: declaredLies(this.lying, { hasLied }) });
-    this.#options.emit({ type: 'changed' });
+    this.#session.changed();
   }
 
   /**
@@ -231,9 +236,9 @@ export class RoomForensics {
 
   /** Announces that this tab's disk is about to be deleted. Resolves once the message is sent on every link. */
   async loseDisk(): Promise<void> {
-    const { signer, platform } = this.#options;
+    const { seat, platform } = this.#session;
     if (!this.#run) return;
-    const lost = await signDiskLost(this.#run.setting.cluster, signer);
+    const lost = await signDiskLost(this.#run.setting.cluster, seat.signer);
     saveLostDisk(platform.browserStorage, lost);
     await this.#onLostDisk(lost);
   }
@@ -245,6 +250,7 @@ export class RoomForensics {
       this.#early.add(from, message);
       return null;
     }
+    const { router } = this.#session.network;
     switch (message.type) {
       case 'declared': {
         const { behaviours, lostWrites, hasLied } = message;
@@ -264,14 +270,14 @@ export class RoomForensics {
         return this.archive?.offerDecision(from, message) ?? null;
       case 'slotsWanted': {
         const slots = [...this.#divergence.from(message.first, message.count)];
-        this.#options.send(from, { type: 'slots', cluster: message.cluster, slots });
+        router.send(from, { type: 'slots', cluster: message.cluster, slots });
         return null;
       }
       case 'slots':
         this.#sendQuestions(this.#divergence.onAnswer(from, message.slots));
         return null;
       case 'certificateWanted':
-        void this.#sendCertificates(message.slot, (answer) => this.#options.send(from, answer));
+        void this.#sendCertificates(message.slot, (answer) => router.send(from, answer));
         return null;
     }
   }
@@ -289,12 +295,12 @@ export class RoomForensics {
   }
 
   #offerContents(contents: readonly unknown[]): void {
-    if (this.archive?.offerContents(contents)) this.#options.emit({ type: 'changed' });
+    if (this.archive?.offerContents(contents)) this.#session.changed();
   }
 
   /** Compares what `from` says it has executed with what this tab's replica executed. */
   compare(from: ReplicaId, { executed }: ProgressReport): void {
-    const others = this.#run?.setting.voters.filter((id) => id !== this.#options.self) ?? [];
+    const others = this.#run?.setting.voters.filter((id) => id !== this.#session.id) ?? [];
     if (!executed || !others.includes(from)) return;
     this.#sendQuestions(this.#divergence.compare(from, executed));
   }
@@ -303,22 +309,18 @@ export class RoomForensics {
     const run = this.#run;
     if (!run || !this.archive || this.archive.fork) return;
     const { cluster } = run.setting;
-    const { self, send } = this.#options;
+    const { id: self, network } = this.#session;
     for (const question of questions) {
       const { replica } = question;
       if (question.about === 'slots') {
-        send(replica, {
-          type: 'slotsWanted',
-          cluster,
-          first: question.first,
-          count: question.count,
-        });
+        const { first, count } = question;
+        network.router.send(replica, { type: 'slotsWanted', cluster, first, count });
         continue;
       }
       const { slot, times } = question;
-      if (times === doubtfulAfter) this.#options.emit({ type: 'doubt', replica, slot });
+      if (times === doubtfulAfter) this.#session.emit({ type: 'doubt', replica, slot });
       this.archive.suspectSlot(slot);
-      send(replica, { type: 'certificateWanted', cluster, slot });
+      network.router.send(replica, { type: 'certificateWanted', cluster, slot });
       void this.#sendCertificates(slot, (answer) => void this.receive(self, answer));
     }
   }
@@ -326,13 +328,23 @@ export class RoomForensics {
   /** The small messages that a latecomer needs. */
   catchUpMessages(): readonly RoomMessage[] {
     const run = this.#run;
-    if (!run) return [];
+    if (!run || this.#session.isSecret) return [];
     const own = run.seated ? [this.#ownDeclaration(run)] : [];
     return [...own, ...this.#lostDisks];
   }
 
   gossipItems(): readonly GossipItem[] {
-    return this.archive?.gossipItems() ?? [];
+    return this.#session.isSecret ? [] : (this.archive?.gossipItems() ?? []);
+  }
+
+  /** Broadcasts what this tab has kept back while roles were secret. */
+  reveal(): void {
+    for (const message of this.catchUpMessages()) this.#broadcast(message);
+    for (const { summary } of this.gossipItems()) this.#session.network.gossip.announce(summary);
+  }
+
+  #broadcast(message: RoomMessage): void {
+    if (!this.#session.isSecret) this.#session.network.router.broadcast(message);
   }
 
   /** Handles an announced proof, and returns whether this tab lacks it. Another epoch may be about to begin here. */
@@ -351,8 +363,11 @@ export class RoomForensics {
     const { roomConfig } = signed;
     if (!run || !archive || !roomConfig.genesis) return null;
     const testimony = (await run.machine?.testify(null)) ?? null;
-    const { self: replica, nameOf } = this.#options;
-    const names = roomConfig.genesis.genesis.roster.map(({ id }) => ({ id, name: nameOf(id) }));
+    const { id: replica, moderation } = this.#session;
+    const names = roomConfig.genesis.genesis.roster.map(({ id }) => ({
+      id,
+      name: moderation.nameOf(id),
+    }));
     const own = (testimony?.certificates ?? []).map((votes) => ({ replica, votes }));
     const lines = transcriptLines({
       genesis: { version: storedFormats.transcript.version, ...roomConfig.genesis, names },
@@ -378,22 +393,21 @@ export class RoomForensics {
   }
 
   #declare(change: Partial<FaultDeclaration>): void {
-    const { self, broadcast } = this.#options;
     const run = this.#run;
     if (!run) return;
-    this.#note(self, change);
-    if (run.seated) broadcast(this.#ownDeclaration(run));
+    this.#note(this.#session.id, change);
+    if (run.seated) this.#broadcast(this.#ownDeclaration(run));
   }
 
   #ownDeclaration({ setting: { cluster } }: EpochRun): RoomMessage {
-    const { behaviours, lostWrites, hasLied } = this.declarationOf(this.#options.self);
+    const { behaviours, lostWrites, hasLied } = this.declarationOf(this.#session.id);
     return { type: 'declared', cluster, behaviours, lostWrites, hasLied };
   }
 
   /** Verifies, records and forwards a member's notice that its disk is lost. Resolves to an error message or `null`. */
   async #onLostDisk(lost: DiskLostMessage): Promise<string | null> {
     if (this.#lostDisks.some(({ publicKey }) => publicKey === lost.publicKey)) return null;
-    const from = await verifiedDiskOwner(lost, this.#options.platform.crypto.verify);
+    const from = await verifiedDiskOwner(lost, this.#session.platform.crypto.verify);
     if (from === null) return 'a lost disk with a false signature';
     // During verification, another epoch may have begun, or the same message may have come from another peer.
     const isOurs = lost.cluster === this.#run?.setting.cluster;
@@ -401,7 +415,7 @@ export class RoomForensics {
     if (!isOurs || !isMember || this.declarationOf(from).lostDisk) return null;
     this.#lostDisks = [...this.#lostDisks, lost];
     this.#note(from, { lostDisk: true });
-    this.#options.broadcast(lost);
+    this.#broadcast(lost);
     return null;
   }
 
@@ -410,6 +424,6 @@ export class RoomForensics {
     const declaration = { ...before, ...change };
     this.#declared.set(from, declaration);
     if (JSON.stringify(before) === JSON.stringify(declaration)) return;
-    this.#options.emit({ type: 'declared', from, before, declaration });
+    this.#session.emit({ type: 'declared', from, before, declaration });
   }
 }

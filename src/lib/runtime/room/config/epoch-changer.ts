@@ -91,18 +91,19 @@ export class EpochChanger {
 
   /** The agreed index and state at which the epoch ended; `null` if no end is agreed yet. */
   agreedEnd(run: EpochRun): EpochEndReport | null {
-    return agreedEpochEndOf(this.#session.ends.reports, run, this.#session.id);
+    return agreedEpochEndOf(this.#session.epochs.ends.reports, run, this.#session.id);
   }
 
   /** Orders the first or the next epoch. Resolves when the order is written, which may be before the epoch begins. */
   async order(plan: EpochPlan): Promise<EpochChangeOutcome> {
     const session = this.#session;
-    const { roomConfig, shareKeys, configStore } = session;
+    const { roomConfig, epochs, config } = session;
     if (!roomConfig) return { ok: false, error: 'The room is not open yet.' };
     const profile = plan.profile ?? roomConfig.profile;
     const pace =
       profile === 'automatic' ? await measurePace(session, plan.seats, 'facilitator') : profile;
-    if (usesAggregateSignatures(plan.protocol, plan.switches)) await shareKeys.collect(plan.seats);
+    if (usesAggregateSignatures(plan.protocol, plan.switches))
+      await epochs.shareKeys.collect(plan.seats);
     const roster = plan.seats.map((id) => rosterSeat(session, id)).filter((seat) => seat !== null);
     const problem =
       rosterProblem(plan.protocol, roster.length, plan.switches) ??
@@ -126,7 +127,7 @@ export class EpochChanger {
       );
       const seatNames = seatNamesIn(session, draft);
       const next = { draft: { ...draft, createdAt: running.createdAt }, seatNames, bots, toHall };
-      await configStore.update((now) =>
+      await config.store.update((now) =>
         hasGenesis(now, running) ? withNextEpoch({ ...now, profile }, next) : {},
       );
     }
@@ -148,10 +149,10 @@ export class EpochChanger {
     toHall: readonly MemberId[],
     profile: RoomPace,
   ): Promise<void> {
-    const { id, configStore, seat } = this.#session;
+    const { id, config, seat } = this.#session;
     const signed = await signGenesis(genesis, seat.signer);
     const seatNames = seatNamesIn(this.#session, genesis);
-    await configStore.updateWithDoor((now) => {
+    await config.store.updateWithDoor((now) => {
       if (!hasGenesis(now.roomConfig, running)) return {};
       const roomConfig = { ...now.roomConfig, profile, seatNames };
       return withEpochStarted({ roomConfig, door: now.door }, signed, id, toHall);
@@ -191,14 +192,14 @@ export class EpochChanger {
     if (!run || !roomConfig || !isFacilitator || this.#isCatchingUp) return;
     if (roomConfig === this.#handled || !hasGenesis(roomConfig, run.genesis)) return;
     const end = this.agreedEnd(run);
-    if (end || hasNoCommonEndState(this.#session.ends.reports, run)) {
+    if (end || hasNoCommonEndState(this.#session.epochs.ends.reports, run)) {
       this.#handled = roomConfig;
       const { next } = roomConfig;
       if (!next) clock.setTimeout(() => this.#restartSameEpoch(run), catchUpMs);
       else if (this.#startsFirst) void this.#startNext(run.genesis, next, end);
       else clock.setTimeout(() => void this.#startNext(run.genesis, next, end), catchUpMs);
     } else if (roomConfig.next) {
-      this.#session.orderSender.endEpoch();
+      this.#session.epochs.orderSender.endEpoch();
     }
   }
 
@@ -211,12 +212,12 @@ export class EpochChanger {
     { draft, seatNames = [] }: NextEpoch,
     end: EpochEndReport | null,
   ): Promise<void> {
-    const { id, configStore, seat } = this.#session;
+    const { id, config, seat } = this.#session;
     const genesis = { ...draft, carried: end && carriedFrom(ended, end) };
     const signed = await signGenesis(genesis, seat.signer);
     // Once the epoch has begun it may have writes, so a retry of this change overrides any other pending plan.
     let hasBegun = false;
-    await configStore.updateWithDoor((now) => {
+    await config.store.updateWithDoor((now) => {
       const isWanted = hasBegun || isSame(now.roomConfig.next?.draft, draft);
       if (!isWanted || !hasGenesis(now.roomConfig, ended)) return {};
       const roomConfig = { ...now.roomConfig, seatNames };
@@ -279,10 +280,10 @@ function draftOf(
 
 /** The roster entry for a member; `null` if this tab does not know the member's key. */
 function rosterSeat(session: RoomSession, id: MemberId): RosterSeat | null {
-  const { run, roomConfig, seat, members, relays, id: own } = session;
+  const { run, roomConfig, seat, members, network, id: own } = session;
   const known = [...(roomConfig?.next?.draft.roster ?? []), ...(run?.genesis.roster ?? [])];
   const seated = known.find((seat) => seat.id === id);
-  const linkKey = id === own ? seat.signer.publicKey : relays.keyOf(id);
+  const linkKey = id === own ? seat.signer.publicKey : network.relays.keyOf(id);
   const publicKey = seated?.publicKey ?? (linkKey && bytesToHex(linkKey));
   const shareKey = members.get(id)?.shareKey ?? seated?.shareKey;
   return publicKey ? { id, publicKey, ...(shareKey && { shareKey }) } : null;

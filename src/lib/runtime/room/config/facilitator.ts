@@ -74,7 +74,7 @@ export class Facilitator {
 
   /** Founder only: `member` may give all orders from now on, but cannot remove a facilitator or delegate. */
   delegate(member: MemberId): Promise<void> {
-    return this.#session.configStore.delegate((deputies) => [...deputies, member]);
+    return this.#session.config.store.delegate((deputies) => [...deputies, member]);
   }
 
   /**
@@ -82,10 +82,10 @@ export class Facilitator {
    * Its seated bots stay until the next epoch, because the quorum may need them.
    */
   async withdraw(deputy: MemberId): Promise<void> {
-    const { configStore, run, founder } = this.#session;
+    const { config, run, founder } = this.#session;
     if (deputy === founder) return;
     const seated = run?.membership.members ?? [];
-    await configStore.delegate(
+    await config.store.delegate(
       (deputies) => deputies.filter((id) => id !== deputy),
       ({ bots }) => ({ bots: bots.filter(({ id, tab }) => tab !== deputy || seated.includes(id)) }),
     );
@@ -93,7 +93,7 @@ export class Facilitator {
 
   /** Changes the door. `change` is retried after a concurrent order, so it must have no side effects. */
   changeDoor(change: (before: Door) => Door): Promise<void> {
-    return this.#session.configStore.updateDoor(change);
+    return this.#session.config.store.updateDoor(change);
   }
 
   setProfile(profile: RoomPace): Promise<void> {
@@ -128,7 +128,7 @@ export class Facilitator {
 
   /** Ends a demo's privacy. From now on, other devices can enter, and get seats without a press. */
   seatNewcomers(): Promise<void> {
-    return this.#session.configStore.updateWithDoor(({ roomConfig, door }) => ({
+    return this.#session.config.store.updateWithDoor(({ roomConfig, door }) => ({
       roomConfig: { ...roomConfig, seatsNewcomers: true },
       door: withoutPrivacy(door),
     }));
@@ -333,6 +333,6 @@ export class Facilitator {
   }
 
   #update(change: (roomConfig: RoomConfig) => Partial<RoomConfig>): Promise<void> {
-    return this.#session.configStore.update(change);
+    return this.#session.config.store.update(change);
   }
 }

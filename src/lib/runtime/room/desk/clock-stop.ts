@@ -22,25 +22,20 @@ interface Claim {
   readonly heardAt: number;
 }
 
-interface ClockStopOptions {
-  /** Whether this is the room of a group. A guest signs its config, and so cannot give the permission. */
-  readonly isGroup: boolean;
-  /** Called when {@link ClockStop.holders} has changed. */
-  readonly changed: () => void;
-}
-
 export class ClockStop {
   readonly #holds = new ClockHolds<MemberId>();
   readonly #session: RoomSession;
-  readonly #options: ClockStopOptions;
+  readonly #changed: () => void;
   readonly #claims = new MemberMap<Claim>();
   readonly #announce: () => void;
 
-  constructor(session: RoomSession, options: ClockStopOptions) {
+  /** @param changed called when {@link holders} has changed */
+  constructor(session: RoomSession, changed: () => void) {
     this.#session = session;
-    this.#options = options;
+    this.#changed = changed;
     this.#announce = throttled(session.clock, claimEveryMs, () => {
-      if (session.run?.seated) session.router.broadcast(this.#ownMessage(session.run.setting));
+      if (session.run?.seated)
+        session.network.router.broadcast(this.#ownMessage(session.run.setting));
     });
   }
 
@@ -51,8 +46,9 @@ export class ClockStop {
 
   /** Whether a held message stops the clocks. Unless a facilitator has chosen, it does in a demo outside lessons. */
   get isAllowed(): boolean {
-    const { roomConfig, door, presenter } = this.#session;
-    if (!roomConfig || this.#options.isGroup) return false;
+    const { roomConfig, door, presenter, isGroup } = this.#session;
+    // A guest signs the config of a group, and so cannot give the permission.
+    if (!roomConfig || isGroup) return false;
     const isDemo = door.isPrivate === true || roomConfig.seatsNewcomers;
     return roomConfig.clockStops ?? (isDemo && presenter === null);
   }
@@ -98,7 +94,7 @@ export class ClockStop {
     const wasHolder = this.holders.includes(id);
     if (!this.#holds.update(seats?.filter((seat) => this.#counts(seat)) ?? [], clock.now())) return;
     if (wasHolder !== this.holders.includes(id)) this.#announce();
-    this.#options.changed();
+    this.#changed();
   }
 
   #counts(member: MemberId): boolean {

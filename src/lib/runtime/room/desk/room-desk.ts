@@ -26,7 +26,6 @@ export class RoomDesk {
   /** `null` while no screen shows the desk, or the replica does not run. */
   view: DeskView | null = null;
   readonly #session: RoomSession;
-  readonly #emit: (event: SessionEvent) => void;
   #watch: DeskWatch | null = null;
   /** Whether anything may be set at the desk. Otherwise a heal must not make the worker load it. */
   #isUsed = false;
@@ -36,15 +35,14 @@ export class RoomDesk {
   readonly #unanswered = new Set<number>();
   readonly #announce: Readonly<Record<keyof typeof everyMs, () => void>>;
 
-  constructor(session: RoomSession, emit: (event: SessionEvent) => void) {
+  constructor(session: RoomSession) {
     const { clock } = session;
     this.#session = session;
-    this.#emit = emit;
     this.#announce = {
       deeds: throttled(clock, everyMs.deeds, () => this.#publishDeeds()),
-      machine: throttled(clock, everyMs.machine, () => session.reporter.report()),
+      machine: throttled(clock, everyMs.machine, () => session.traces.reporter.report()),
       stepped: throttled(clock, everyMs.stepped, () =>
-        session.router.broadcast({ type: 'stepped' }),
+        session.network.router.broadcast({ type: 'stepped' }),
       ),
     };
     session.listen((event) => this.#onSessionEvent(event));
@@ -93,7 +91,7 @@ export class RoomDesk {
     switch (event.type) {
       case 'desk':
         this.view = this.#watch && !this.#watch.isHidden ? event.view : null;
-        return this.#emit({ type: 'desk' });
+        return this.#session.emit({ type: 'desk' });
       case 'deed':
         return this.#onDeed(event.deed);
       case 'receipt':
@@ -109,7 +107,7 @@ export class RoomDesk {
     this.#isUsed = false;
     this.view = null;
     this.#setHolding(false);
-    if (this.#watch) this.#emit({ type: 'desk' });
+    if (this.#watch) this.#session.emit({ type: 'desk' });
   }
 
   onReceipt(from: MemberId, { cluster, receipt }: DeskMessageOf<'receipt'>): void {
@@ -123,7 +121,7 @@ export class RoomDesk {
     if (cluster !== run?.setting.cluster) return;
     for (const deed of deeds) {
       const peers = run.membership.inRosterOrder.filter((id) => deed.peers.includes(id));
-      this.#emit({ type: 'deed', from, deed: { ...deed, peers } });
+      this.#session.emit({ type: 'deed', from, deed: { ...deed, peers } });
     }
   }
 
@@ -164,21 +162,21 @@ export class RoomDesk {
   }
 
   #publishDeeds(): void {
-    const { id, run, router, isSecret } = this.#session;
+    const { id, run, network, isSecret } = this.#session;
     const deeds = this.#deeds.slice(0, deedsMax);
     this.#deeds = this.#deeds.slice(deedsMax);
     if (this.#deeds.length > 0) this.#announce.deeds();
     if (!run?.seated || isSecret || deeds.length === 0) return;
     const message = { type: 'deeds', cluster: run.setting.cluster, deeds } as const;
-    router.broadcast(message);
+    network.router.broadcast(message);
     this.onDeeds(id, message);
   }
 
   #sendReceipt(to: MemberId, whole: MessageReceipt): void {
-    const { run, mesh, router } = this.#session;
+    const { run, mesh, network } = this.#session;
     if (!run?.seated || isLinkCut(mesh.faultOf(to), 'out')) return;
     const fits = new TextEncoder().encode(JSON.stringify(whole.notes)).byteLength <= noteBytesMax;
     const receipt = fits ? whole : { ...whole, notes: [] };
-    router.send(to, { type: 'receipt', cluster: run.setting.cluster, receipt });
+    network.router.send(to, { type: 'receipt', cluster: run.setting.cluster, receipt });
   }
 }

@@ -160,7 +160,7 @@ export class DoorController {
   /** Refuses all newcomers of a demo, unless a facilitator has invited them. */
   makePrivate(): Promise<void> {
     const listed = this.#listed();
-    return this.#session.configStore.updateWithDoor(({ roomConfig, door }) =>
+    return this.#session.config.store.updateWithDoor(({ roomConfig, door }) =>
       roomConfig.seatsNewcomers ? {} : { door: withPrivacy(door, listed) },
     );
   }
@@ -193,7 +193,7 @@ export class DoorController {
     const sockets = this.unlinked.map(({ id }) => id).filter((id) => !inHall.has(id));
     const ids = [...new Set([...chosen, ...sockets])];
     const change = this.#prepare((door, listed) => withManyRemoved(door, ids, listed), ids);
-    return this.#session.configStore.updateWithDoor(removalOfMany(change));
+    return this.#session.config.store.updateWithDoor(removalOfMany(change));
   }
 
   /** Returns a change that removes everybody except `ids`, for use as part of a larger order. */
@@ -210,7 +210,7 @@ export class DoorController {
     const planned = roomConfig?.next?.draft.roster.map(({ id }) => id) ?? [];
     const seats = [...(run?.membership.members ?? []), ...planned];
     const seated = seats.filter((id) => !bots.has(id));
-    return this.#session.configStore.updateWithDoor((now) => {
+    return this.#session.config.store.updateWithDoor((now) => {
       if (now.door.hall && cause === 'overflow') return {};
       return {
         roomConfig: { ...now.roomConfig, isOverflowHall: cause === 'overflow' },
@@ -221,7 +221,7 @@ export class DoorController {
 
   /** The guests of the hall become members, as far as there are places. */
   closeHall(cause: HallCause): Promise<void> {
-    return this.#session.configStore.updateWithDoor(({ roomConfig, door }) => {
+    return this.#session.config.store.updateWithDoor(({ roomConfig, door }) => {
       if (cause === 'overflow' && !roomConfig.isOverflowHall) return {};
       return { roomConfig: { ...roomConfig, isOverflowHall: false }, door: withHall(door, null) };
     });

@@ -100,7 +100,7 @@ export class GuestList {
 
   #noteAbsent(id: MemberId, name: string): void {
     const session = this.#session;
-    if (!session.members.get(id)) session.noteMember(id, { name, present: false });
+    if (!session.members.get(id)) session.presence.onServerReport(id, { name, present: false });
   }
 
   #store(): void {

@@ -48,7 +48,7 @@ export function createHallHost(
   let guests = 0;
   hall.listen((event) => {
     if (event.type !== 'pair') return;
-    const answer = session.pairing.answer(event.from, event.code);
+    const answer = session.config.pairing.answer(event.from, event.code);
     if (answer) hall.answerPairing(event.from, answer);
   });
   hall.listen(({ type }) => {
@@ -77,7 +77,7 @@ const ranksOf = ({ roomConfig, presenter, facilitators }: ScreenSession) => [
 
 /** The present facilitator with the highest priority, who hosts the hall if there is one; `null` if none is present. */
 export const firstFacilitatorOf = (session: ScreenSession): MemberId | null =>
-  ranksOf(session).find((one) => one !== null && session.facilitatorPresence.isHere(one)) ?? null;
+  ranksOf(session).find((one) => one !== null && session.presence.facilitators.isHere(one)) ?? null;
 
 /** This tab's position in `ranksOf` if it hosts the hall; `null` if another tab does. */
 const rankOf = (session: RoomSession): number | null =>

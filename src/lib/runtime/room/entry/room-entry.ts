@@ -325,21 +325,21 @@ export class RoomEntry {
   #isLinkAllowed(id: MemberId): boolean {
     const { group } = this.#options;
     const session = this.#handle?.session;
-    const tab = session?.roomConfig?.bots.find((bot) => bot.id === id)?.tab ?? id;
+    const tab = session?.tabOf(id) ?? id;
     if (group) return this.#bots.isInTab(id) || group.members.includes(tab);
     if (!session?.roomConfig?.split) return true;
     if (session.isFacilitator || this.#bots.isInTab(id)) return true;
-    return session.facilitators.includes(tab) || session.configStore.isAnnouncedDeputy(tab);
+    return session.facilitators.includes(tab) || session.config.store.isAnnouncedDeputy(tab);
   }
 
   /** In a room too large for links between all, the session decides which links to make. */
   #isWanted(id: MemberId): boolean {
-    return this.#isLinkAllowed(id) && (this.#handle?.session.relays.wants(id) ?? true);
+    return this.#isLinkAllowed(id) && (this.#handle?.session.network.relays.wants(id) ?? true);
   }
 
   /** Broadcasts this tab's lag. */
   report(): void {
-    this.#handle?.session.reporter.report();
+    this.#handle?.session.traces.reporter.report();
   }
 
   /** Replaces links, and the connection to the signaling server, if they do not answer at once. */
@@ -404,11 +404,12 @@ export class RoomEntry {
           return this.#rejectFounder();
         if (!this.#handle) await this.#startSession(code, founder, this.#options.wantsSeat);
         if (event.delegation)
-          void this.#handle?.session.configStore.acceptDelegation(event.delegation);
+          void this.#handle?.session.config.store.acceptDelegation(event.delegation);
         const members = [...event.members, ...(this.#near?.members ?? [])];
         // The members who left while this tab was disconnected from the server.
         const gone = [...this.#present].filter((id) => !members.some((one) => one.id === id));
-        for (const id of gone) this.#handle?.session.noteMember(id, { present: false });
+        for (const id of gone)
+          this.#handle?.session.presence.onServerReport(id, { present: false });
         this.#present.clear();
         // Record all members before dialling any, because their number decides which links are made.
         for (const member of members) this.#note(member);
@@ -425,7 +426,7 @@ export class RoomEntry {
         if (!isMemberId(event.member) || this.#near?.has(event.member)) return;
         this.#present.delete(event.member);
         this.#mesh?.withdraw(event.member);
-        return this.#handle?.session.noteMember(event.member, { present: false });
+        return this.#handle?.session.presence.onServerReport(event.member, { present: false });
     }
   }
 
@@ -441,7 +442,7 @@ export class RoomEntry {
 
   /** Handles a refusal by the server. It is believed only with a signed policy that is no older than this tab's. */
   async #keptOut(policy: SignedPolicy): Promise<void> {
-    if (!(await this.#handle?.session.configStore.isCurrentPolicy(policy))) return;
+    if (!(await this.#handle?.session.config.store.isCurrentPolicy(policy))) return;
     const type = admissionOf(policy, this.#options.seat.id);
     if (type === 'removed' || type === 'locked') this.#emit({ type });
   }
@@ -460,7 +461,7 @@ export class RoomEntry {
   /** Moves to the hall if the policy from the server is valid and says so. It may not have arrived over any link. */
   async #sentToHall(policy: SignedPolicy): Promise<void> {
     if (!isInHall(policy, this.#options.seat.id)) return;
-    if (!(await this.#handle?.session.configStore.isCurrentPolicy(policy))) return;
+    if (!(await this.#handle?.session.config.store.isCurrentPolicy(policy))) return;
     if (this.#hallFounder) this.#emit({ type: 'moved', to: 'hall', founder: this.#hallFounder });
   }
 
@@ -481,7 +482,7 @@ export class RoomEntry {
     // A server that announces more than a room holds would fill this tab with connections.
     const fits = this.#present.size < signalingLimits.membersPerRoomMax;
     if (!isMemberId(id) || !(fits || this.#present.has(id))) return;
-    this.#handle?.session.noteMember(id, { name, present: true });
+    this.#handle?.session.presence.onServerReport(id, { name, present: true });
     this.#present.add(id);
   }
 

@@ -28,21 +28,16 @@ import type {
   WaitingCounts,
 } from '#runtime/tab/worker-messages.ts';
 import { runWork, type WorkDescription } from '#runtime/platform/unsaved-work.ts';
-import type { MemberPlatform } from '#runtime/tab/member-platform.ts';
 import { refetchCode } from '#runtime/platform/code-schedule.ts';
 import {
   epochSettingOf,
   protocolVersionProblem,
   type Genesis,
 } from '#runtime/membership/genesis.ts';
-import type { RoomFiles } from '../files/room-files.ts';
 import { LostWriteTracker } from '../seats/lost-writes.ts';
-import type { Seat } from '../seats/seats.ts';
+import type { RoomSession } from '../session.ts';
 import { Membership } from '#runtime/membership/membership.ts';
 import { codeVersion } from '../recording/saved-run-format.ts';
-import type { RecordingStore } from '../recording/recording-store.ts';
-import type { PresenceTracker } from '../presence.ts';
-import type { RecordingExchange } from '../recording/recording-exchange.ts';
 import { TraceDecoder } from '../relays/trace-decoder.ts';
 import type { WorkerMessageType } from '../guard/message-table.ts';
 import {
@@ -62,14 +57,6 @@ const noState = 'Nobody has sent the store that this cluster starts with. This t
 /** How often in an epoch a replica, or a client, starts again by itself, because its code was missing and has been fetched. */
 const codeRestartsMax = 5;
 
-interface EpochParts {
-  readonly platform: MemberPlatform;
-  /** Says whether the tab keeps a replica ready though it is not on the roster. */
-  readonly presence: Pick<PresenceTracker, 'wantsSeat'>;
-  readonly recordings: Pick<RecordingExchange, 'incarnations'>;
-  readonly files: Pick<RoomFiles, 'sourceIn'>;
-}
-
 const nothingWaiting: WaitingCounts = { waiting: null, held: 0 };
 
 type BaseLoader = (stopped: AbortSignal) => Promise<StoreSnapshot | null>;
@@ -88,13 +75,9 @@ export class EpochRun {
   counts = nothingWaiting;
   /** Aborted when the epoch is over for this tab. */
   readonly #over = new AbortController();
-  readonly #platform: MemberPlatform;
-  readonly #seat: Seat;
-  readonly #incarnations: RecordingStore;
-  readonly #files: EpochParts['files'];
+  readonly #session: RoomSession;
   readonly #emit: (event: EpochEvent) => void;
   readonly #client: ClientMachine;
-  readonly #presence: EpochParts['presence'];
   /** Supplies the initial state; `null` before {@link begin}, and once the replica has asked for it. */
   #loadBase: BaseLoader | null = null;
   #base: StoreSnapshot | null = null;
@@ -105,22 +88,14 @@ export class EpochRun {
   #stretch: TimeoutStretch = null;
   #watched: readonly string[] = [];
 
-  constructor(
-    genesis: Genesis,
-    seat: Seat,
-    { presence, recordings, files, platform }: EpochParts,
-    emit: (event: EpochEvent) => void,
-  ) {
+  constructor(genesis: Genesis, session: RoomSession, emit: (event: EpochEvent) => void) {
+    const { seat, platform } = session;
     this.genesis = genesis;
     this.setting = epochSettingOf(genesis);
     this.enteredAt = platform.clock.now();
     this.traceDecoder = new TraceDecoder(this.setting);
     this.membership = new Membership(this.setting.voters);
-    this.#platform = platform;
-    this.#seat = seat;
-    this.#incarnations = recordings.incarnations;
-    this.#files = files;
-    this.#presence = presence;
+    this.#session = session;
     this.#emit = emit;
     this.lostWrites = new LostWriteTracker(seat, this.setting.cluster, () => {
       if (!this.#over.signal.aborted) emit({ type: 'lostWrites' });
@@ -135,12 +110,12 @@ export class EpochRun {
 
   /** Whether this tab's replica is a member of the cluster, voter or learner. */
   get seated(): boolean {
-    return this.membership.members.includes(this.#seat.id);
+    return this.membership.members.includes(this.#session.id);
   }
 
   /** How many seats must confirm a claim of `member` before this tab believes it (T4). */
   claimSource(member: ReplicaId): ClaimSource {
-    if (member === this.#seat.id) return trustedClaimSource;
+    if (member === this.#session.id) return trustedClaimSource;
     return {
       confirmationsNeeded: confirmationsNeededAmong(this.membership.voters.length, this.setting),
     };
@@ -155,24 +130,24 @@ export class EpochRun {
   /** A member that wants a seat keeps a replica ready, so that the leader can admit it. Starts at most one. */
   async startReplicaIfWanted(): Promise<void> {
     const base = this.#loadBase;
-    const isOnRoster = this.setting.voters.includes(this.#seat.id);
+    const isOnRoster = this.setting.voters.includes(this.#session.id);
     // Nobody can join a running cluster of students' code, so a latecomer needs no sandbox.
-    const isReady = this.#presence.wantsSeat && this.setting.protocol !== 'own';
+    const isReady = this.#session.presence.wantsSeat && this.setting.protocol !== 'own';
     if (!base || (!isReady && !isOnRoster && !this.seated)) return;
     this.#loadBase = null;
     const why = protocolVersionProblem(this.genesis);
     if (why !== null) return this.#halt(why, true);
-    const { clock } = this.#platform;
+    const { clock } = this.#session.platform;
     const late = clock.setTimeout(() => {
       if (!this.#over.signal.aborted) this.#halt(noState, false);
     }, stateMsMax);
     const [state] = await Promise.all([base(this.#over.signal), this.lostWrites.load()]);
     clock.clear(late);
     if (this.#over.signal.aborted) return;
-    const { id: self, publicKey, secretKey } = this.#seat.identity;
+    const { id: self, publicKey, secretKey } = this.#session.seat.identity;
     this.#base = state;
     this.machine = new ReplicaMachine(
-      this.#platform,
+      this.#session.platform,
       { self, publicKey, secretKey, epoch: this.setting, base: state },
       (event) => this.#onMachineEvent(event),
     );
@@ -186,11 +161,11 @@ export class EpochRun {
 
   /** Starts the replica again on the disk it has. */
   async restart(): Promise<void> {
-    const next = await this.#seat.nextReplicaIncarnation();
+    const next = await this.#session.seat.nextReplicaIncarnation();
     if (this.#over.signal.aborted || !this.machine) return;
     if (!next.ok) return this.#halt(next.error, false);
     if (this.setting.protocol !== 'own') return this.machine.start(next.incarnation);
-    const source = await this.#files.sourceIn(this.setting.cluster).catch(() => null);
+    const source = await this.#session.files.sourceIn(this.setting.cluster).catch(() => null);
     if (this.#over.signal.aborted) return;
     if (source === null) this.#halt(codeMissingText, false);
     else this.machine.start(next.incarnation, source);
@@ -266,7 +241,7 @@ export class EpochRun {
   /** The epoch is over for this tab: its replica and its client stop. */
   close(): void {
     this.#over.abort();
-    this.#incarnations.end('over');
+    this.#session.recordings.incarnations.end('over');
     this.machine?.crash();
     this.#client.close();
     this.#reportStatements(null);
@@ -274,7 +249,7 @@ export class EpochRun {
 
   /** Lists the signed statements that the replica has seen as unsaved; with `null`, no longer. */
   #reportStatements(refused: WorkDescription | null): void {
-    this.#platform.unsavedWork.report(`statements/${this.#seat.id}`, refused);
+    this.#session.platform.unsavedWork.report(`statements/${this.#session.id}`, refused);
   }
 
   #halt(why: string, forGood: boolean): void {
@@ -285,12 +260,12 @@ export class EpochRun {
     this.#client.connect(machine);
     this.lostWrites.started();
     this.#reportStatements(null);
-    const { id: member, name } = this.#seat;
+    const { id: member, name } = this.#session.seat;
     const { incarnation, source } = machine;
     const file = source !== null && { source };
     const header = { member, name, incarnation, genesis: this.genesis, base: this.#base, ...file };
     const loss = this.lostWrites.hasLost && ({ hasLostWrites: true } as const);
-    const isRecorded = this.#incarnations.begin({
+    const isRecorded = this.#session.recordings.incarnations.begin({
       type: 'life',
       ...header,
       ...loss,
@@ -316,7 +291,7 @@ export class EpochRun {
     const halt = this.machine?.state;
     const { protocol, shareKeys } = this.setting;
     const bls = shareKeys.length > 0 ? (['bls'] as const) : [];
-    await refetchCode(this.#platform, ['workers', protocol, ...bls], this.#over.signal);
+    await refetchCode(this.#session.platform, ['workers', protocol, ...bls], this.#over.signal);
     // Its owner may have restarted it meanwhile.
     if (this.#over.signal.aborted || this.machine?.state !== halt) return;
     this.#codeRestarts.replica++;
@@ -325,13 +300,14 @@ export class EpochRun {
 
   async #restartClientWithCode(): Promise<void> {
     if (++this.#codeRestarts.client > codeRestartsMax) return;
-    await refetchCode(this.#platform, ['workers'], this.#over.signal);
+    await refetchCode(this.#session.platform, ['workers'], this.#over.signal);
     if (!this.#over.signal.aborted) this.#client.replaceWorker();
   }
 
   #record(text: string): void {
     const { machine } = this;
-    if (machine && !this.#incarnations.add(machine.incarnation, text)) machine.stopRecording();
+    if (machine && !this.#session.recordings.incarnations.add(machine.incarnation, text))
+      machine.stopRecording();
   }
 
   #onCondition(state: ReplicaMachineState): void {
@@ -343,7 +319,7 @@ export class EpochRun {
     if (state.condition === 'crashed' || state.condition === 'halted') {
       this.#client.connect(null);
       this.counts = nothingWaiting;
-      this.#incarnations.end('crashed');
+      this.#session.recordings.incarnations.end('crashed');
       this.lostWrites.crashed();
     }
     this.#emit({ type: 'condition', state });

@@ -81,8 +81,8 @@ export class OrderSender {
 
   /** Sends the orders that are due. Call it every second or two. */
   tick(): void {
-    const { facilitatorPresence, founder, clock } = this.#session;
-    if (facilitatorPresence.isHere(founder)) this.#founderSeenAt = clock.now();
+    const { presence, founder, clock } = this.#session;
+    if (presence.facilitators.isHere(founder)) this.#founderSeenAt = clock.now();
     this.#sendStop();
     this.#sendGrants();
   }
@@ -122,9 +122,9 @@ export class OrderSender {
    */
   #sendStop(): void {
     const epoch = this.#epoch;
-    const { roomConfig, facilitators, facilitatorPresence } = this.#session;
+    const { roomConfig, facilitators, presence } = this.#session;
     if (!epoch || epoch.stop !== null || !roomConfig?.next) return;
-    const hasDeputy = facilitators.slice(1).some((deputy) => facilitatorPresence.isHere(deputy));
+    const hasDeputy = facilitators.slice(1).some((deputy) => presence.facilitators.isHere(deputy));
     if (this.#isFounder ? !epoch.isStopWanted : !this.#isVoter || !hasDeputy) return;
     const successor = `cluster ${roomConfig.next.draft.epoch}`;
     epoch.stop = epoch.run.submit({ op: 'stop', successor });

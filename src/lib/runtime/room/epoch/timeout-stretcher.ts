@@ -39,16 +39,14 @@ export class TimeoutStretcher {
   /** What screens are told, once the slow period has lasted a while; otherwise `null`. */
   report: DelayReport | null = null;
   readonly #session: RoomSession;
-  readonly #isGroup: boolean;
   #delays: RememberedDelay[] = [];
   #period = { since: -Infinity, lastAt: -Infinity };
   #lag: TabLagReport | null = null;
   #waitedMs = 0;
   #hasEnded = false;
 
-  constructor(session: RoomSession, { isGroup }: { readonly isGroup: boolean }) {
+  constructor(session: RoomSession) {
     this.#session = session;
-    this.#isGroup = isGroup;
   }
 
   /** Updates as often as the links are checked, until {@link end}. */
@@ -101,7 +99,7 @@ export class TimeoutStretcher {
    */
   #mayStretch({ setting }: EpochRun): boolean {
     const { profile, presenter, next } = this.#session.roomConfig ?? {};
-    const isFixed = profile !== 'automatic' && !presenter && !this.#isGroup && !next;
+    const isFixed = profile !== 'automatic' && !presenter && !this.#session.isGroup && !next;
     return !isFixed && protocolNamed(setting.protocol).timeouts !== undefined;
   }
 

@@ -108,9 +108,9 @@ export class TextReviewer {
 
   /** How many facilitators are ahead of this one, and present. */
   get #turn(): number {
-    const { id, facilitators, facilitatorPresence } = this.#session;
+    const { id, facilitators, presence } = this.#session;
     const ahead = facilitators.slice(0, facilitators.indexOf(id));
-    return ahead.filter((one) => facilitatorPresence.isHere(one)).length;
+    return ahead.filter((one) => presence.facilitators.isHere(one)).length;
   }
 
   #schedule(delayMs: number): void {

@@ -11,7 +11,6 @@ import type { EpochRun } from '../epoch/epoch-run.ts';
 import { encodeSection } from '../guard/sections.ts';
 import { PeerRequests } from '../peer-requests.ts';
 import type { RoomSession } from '../session.ts';
-import type { SessionEvent } from '../session-events.ts';
 import type {
   ClientReport,
   OperationsMessage,
@@ -40,7 +39,6 @@ const reportIn = ({
 
 export class OperationExchange {
   readonly #session: RoomSession;
-  readonly #emit: (event: SessionEvent) => void;
   readonly #requests: PeerRequests<MemberId, OperationsMessage>;
   /** For each member's newest client, the revision up to which the screen has all changes. */
   readonly #known = new MemberMap<{ readonly client: ClientId; readonly revision: number }>();
@@ -52,9 +50,8 @@ export class OperationExchange {
   #questions = 0;
   #stopListening: (() => void) | null = null;
 
-  constructor(session: RoomSession, emit: (event: SessionEvent) => void) {
+  constructor(session: RoomSession) {
     this.#session = session;
-    this.#emit = emit;
     this.#requests = new PeerRequests(session.clock);
   }
 
@@ -98,7 +95,7 @@ export class OperationExchange {
 
   onWanted(from: MemberId, message: OperationsWantedMessage): void {
     const answer = !this.#session.isSecret && this.#answerTo(message);
-    if (answer) this.#session.router.send(from, answer);
+    if (answer) this.#session.network.router.send(from, answer);
   }
 
   /** Returns why the report is refused, if it names the client of another member (T4). */
@@ -139,14 +136,20 @@ export class OperationExchange {
       if (since <= revision)
         this.#known.set(from, { client: report.client, revision: Math.max(revision, upTo) });
     }
-    this.#emit({ type, from, epoch, ...report, ...(roundTripMs !== undefined && { roundTripMs }) });
+    this.#session.emit({
+      type,
+      from,
+      epoch,
+      ...report,
+      ...(roundTripMs !== undefined && { roundTripMs }),
+    });
   }
 
   async #catchUp(
     member: MemberId,
     { wantsExecuted, until }: { readonly wantsExecuted: boolean; readonly until: number },
   ): Promise<void> {
-    const { id, clock, router } = this.#session;
+    const { id, clock, network } = this.#session;
     const cluster = this.#own?.cluster;
     while (cluster && cluster === this.#own?.cluster) {
       const { client = null, revision: since = 0 } = this.#known.get(member) ?? {};
@@ -158,7 +161,7 @@ export class OperationExchange {
         member === id
           ? this.#answerTo(wanted)
           : await this.#requests.ask(member, {
-              send: () => router.send(member, wanted),
+              send: () => network.router.send(member, wanted),
               accepts: (report) => report.question === question,
               waitMs: answerMsMax,
               until,
@@ -183,7 +186,7 @@ export class OperationExchange {
   }
 
   #report({ isLast }: { readonly isLast: boolean }): void {
-    const { id, clock, relays, traceSender, isSecret } = this.#session;
+    const { id, clock, network, traces, isSecret } = this.#session;
     const own = this.#own;
     if (this.#timer !== null) clock.clear(this.#timer);
     this.#timer = null;
@@ -194,8 +197,10 @@ export class OperationExchange {
     this.#take(id, { ...report, ...(executed && { executed }) });
     // Unanswered operations would betray the fault of a secret role. The others ask for them later.
     if (own.hasCalled && !isSecret) {
-      const screenless = relays.messenger.linked().filter((peer) => !traceSender.hasScreen(peer));
-      relays.messenger.broadcast(encodeSection(report), new Set(screenless));
+      const screenless = network.relays.messenger
+        .linked()
+        .filter((peer) => !traces.sender.hasScreen(peer));
+      network.relays.messenger.broadcast(encodeSection(report), new Set(screenless));
     }
     if (!isLast) this.#reportSoon();
   }

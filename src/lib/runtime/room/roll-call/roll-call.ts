@@ -88,10 +88,10 @@ export class RollCall {
 
   /** Facilitators only: starts a roll call, unless one is running. */
   start(): Promise<void> {
-    const { configStore, clock, id: own } = this.#session;
+    const { config, clock, id: own } = this.#session;
     const counter = firstFacilitatorOf(this.#session) ?? own;
     const order = { id: clock.wallClock(), counter, isConfirmed: false };
-    return configStore.update(({ rollCall }) => ({ rollCall: rollCall ?? order }));
+    return config.store.update(({ rollCall }) => ({ rollCall: rollCall ?? order }));
   }
 
   /**
@@ -117,7 +117,7 @@ export class RollCall {
   /** Changes only the roll call that is shown now, even if the config store retries the change later. */
   #change(change: (order: RollCallOrder) => RollCallOrder | null): Promise<void> {
     const shown = this.order?.id;
-    return this.#session.configStore.update(({ rollCall }) =>
+    return this.#session.config.store.update(({ rollCall }) =>
       rollCall && rollCall.id === shown ? { rollCall: change(rollCall) } : {},
     );
   }
@@ -159,11 +159,16 @@ export class RollCall {
     const proof = order && due && this.#proofOf(order.counter, due.call, due.code);
     if (!proof) return;
     const { call, attempt } = due;
-    this.#session.router.send(order.counter, { type: 'rollCallAnswer', call, attempt, proof });
+    this.#session.network.router.send(order.counter, {
+      type: 'rollCallAnswer',
+      call,
+      attempt,
+      proof,
+    });
   }
 
   #sendStatus(tally: RollCallTally): void {
-    const { id: own, members, roomConfig, facilitators, router, clock } = this.#session;
+    const { id: own, members, roomConfig, facilitators, network, clock } = this.#session;
     const isBot = (id: MemberId): boolean => roomConfig?.bots.some((bot) => bot.id === id) ?? false;
     const isMissing = (id: MemberId): boolean =>
       !tally.answered.has(id) && !facilitators.includes(id) && !isBot(id);
@@ -178,7 +183,7 @@ export class RollCall {
     };
     this.#count = count;
     for (const { id } of people)
-      router.send(id, { type: 'rollCallStatus', count, receipt: tally.receiptOf(id) });
+      network.router.send(id, { type: 'rollCallStatus', count, receipt: tally.receiptOf(id) });
   }
 
   #onMessage(from: MemberId, message: RollCallMessage): void {
@@ -212,8 +217,8 @@ export class RollCall {
 
   /** Hashes the code with the secret shared with `peer`; `null` while the key of `peer` is unknown. */
   #proofOf(peer: MemberId, call: number, code: string): string | null {
-    const { relays, seat } = this.#session;
-    const key = relays.keyOf(peer);
+    const { network, seat } = this.#session;
+    const key = network.relays.keyOf(peer);
     const secret = this.#secrets.get(peer) ?? (key && sharedSecretOf(seat.identity.secretKey, key));
     if (!secret) return null;
     this.#secrets.set(peer, secret);
@@ -224,7 +229,7 @@ export class RollCall {
     if (this.#isFinishing) return;
     this.#isFinishing = true;
     const removeOthers = this.#door.keepingOnly([...tally.answered]);
-    await this.#session.configStore.updateWithDoor(({ roomConfig, door }) =>
+    await this.#session.config.store.updateWithDoor(({ roomConfig, door }) =>
       roomConfig.rollCall?.id === tally.call
         ? removeOthers({ roomConfig: { ...roomConfig, rollCall: null }, door })
         : {},

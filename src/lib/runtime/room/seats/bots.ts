@@ -259,7 +259,7 @@ export class Bots {
     const { session } = member;
     session.moderation.follow(person.session.moderation);
     // A bot has no screen until somebody opens it.
-    session.traceReceiver.want('none');
+    session.traces.receiver.want('none');
     const leave = (reason: CloseReason): void => session.leave(reason);
     const handle: JoinedRoom = { ...person.handle, session, seat, leave };
     const bot: Bot = { ...member, seat, handle, seated: false, wants: null, lastInput: '' };
@@ -275,7 +275,7 @@ export class Bots {
 
   /** Dials every link with a bot at either end, because such links may have been dropped or never made. */
   dialAll(): void {
-    const linked = this.#person?.session.relays.messenger.linked() ?? [];
+    const linked = this.#person?.session.network.relays.messenger.linked() ?? [];
     this.#dial([...linked, ...this.#configuredBots().map(({ id }) => id)]);
   }
 
@@ -314,7 +314,9 @@ export class Bots {
     if (!session || session.presenter || unseated.length === 0) return;
     const { carried } = run.genesis;
     if (carried) {
-      const store = await session.baseStates.obtain(carried.state, { waitMs: handOverMsMax });
+      const store = await session.epochs.baseStates.obtain(carried.state, {
+        waitMs: handOverMsMax,
+      });
       // A lesson or another epoch may have begun to count on the bots meanwhile.
       if (!store || session.presenter || session.run !== run || session.roomConfig?.next) return;
     }
@@ -413,7 +415,7 @@ export class Bots {
 
   async #updateConfig(change: (bots: RoomConfig['bots']) => RoomConfig['bots']): Promise<void> {
     if (this.#left) return;
-    await this.#person?.session.configStore.update(({ bots }) => ({ bots: change(bots) }));
+    await this.#person?.session.config.store.update(({ bots }) => ({ bots: change(bots) }));
   }
 
   #freeNames(count: number): readonly string[] {

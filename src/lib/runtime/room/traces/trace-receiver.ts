@@ -36,7 +36,7 @@ export class TraceReceiver {
   want(detail: TraceDetail): void {
     if (detail === this.#detail) return;
     this.#detail = detail;
-    for (const message of this.catchUpMessages()) this.#session.router.broadcast(message);
+    for (const message of this.catchUpMessages()) this.#session.network.router.broadcast(message);
   }
 
   catchUpMessages(): readonly RoomMessage[] {
@@ -46,7 +46,8 @@ export class TraceReceiver {
   onDelta(from: MemberId, { body, rule }: ClassifiedSection): void {
     const base = this.#bases.get(from);
     const decoded = decodeDelta(body, base, rule.kB * 1_000);
-    if (decoded.type === 'malformed') return this.#session.guard.budgets.refuse(from, 'invalid');
+    if (decoded.type === 'malformed')
+      return this.#session.network.guard.budgets.refuse(from, 'invalid');
     if (decoded.type === 'other base') return this.#askForKeyframe(from);
     const { text } = decoded;
     // Skip a duplicate: the answer to a repeated keyframe request may have the text that has already arrived.
@@ -61,7 +62,7 @@ export class TraceReceiver {
 
   /** Passes one line of a delta through the guard, under the limits of its own message type. */
   #receive(from: MemberId, type: 'steps' | 'machine', bytes: Uint8Array): void {
-    const { guard, relays } = this.#session;
+    const { guard, relays } = this.#session.network;
     const section = { kind: 'trace', bytes } as const;
     if (classifySection(section, guard.table)?.type === type)
       relays.messenger.onSection(from, section);
@@ -70,10 +71,10 @@ export class TraceReceiver {
 
   /** Requests a keyframe, after a delta was lost to a cut, a reload or a new link. */
   #askForKeyframe(from: MemberId): void {
-    const { clock, router } = this.#session;
+    const { clock, network } = this.#session;
     const now = clock.now();
     if (now - (this.#askedAt.get(from) ?? -Infinity) < askAgainMs) return;
     this.#askedAt.set(from, now);
-    router.send(from, { type: 'keyframeWanted' });
+    network.router.send(from, { type: 'keyframeWanted' });
   }
 }

@@ -50,11 +50,12 @@ export class TraceSender {
 
   /** Records the level of detail that `from` wants. It applies from the next batch on. */
   onDetailWanted(from: MemberId, detail: TraceDetail): void {
-    const { roomConfig, reporter } = this.#session;
+    const { roomConfig, traces } = this.#session;
     const hasOpened = !this.hasScreen(from) && detail !== 'none';
     this.#wanted.set(from, detail);
     // Only a bot's screen opens late. A guest must not get a large answer for each small message (T5).
-    if (hasOpened && roomConfig?.bots.some(({ id }) => id === from)) reporter.sendSnapshot(from);
+    if (hasOpened && roomConfig?.bots.some(({ id }) => id === from))
+      traces.reporter.sendSnapshot(from);
   }
 
   hasScreen(member: MemberId): boolean {
@@ -63,11 +64,11 @@ export class TraceSender {
 
   /** The most detail that a screen wants, this tab's own included. Watchers in a relay tree cannot ask, and get all. */
   get mostDetailWanted(): TraceDetail {
-    const { relays, traceReceiver } = this.#session;
-    const { messenger } = relays;
+    const { network, traces } = this.#session;
+    const { messenger } = network.relays;
     if (messenger.clusterMembers) return 'full';
     const isWanted = messenger.screens().some((id) => this.#wanted.get(id) === 'full');
-    return isWanted ? 'full' : traceReceiver.detail;
+    return isWanted ? 'full' : traces.receiver.detail;
   }
 
   /** Resends the last text as a keyframe: only to a screen that was among its receivers, and only once. */
@@ -88,13 +89,16 @@ export class TraceSender {
       this.#sendDeltas('brief', briefBatchOf(batch, protocolNamed(run.setting.protocol)));
       this.#expectNextBatch();
     }
-    this.#session.relays.messenger.sendToScreens(sectionOfBody('steps', bytes), this.served);
+    this.#session.network.relays.messenger.sendToScreens(
+      sectionOfBody('steps', bytes),
+      this.served,
+    );
     if (batch) this.#sendProgress(progressOf(batch));
   }
 
   #sendProgress(report: ProgressReport): void {
-    const { relays, clock } = this.#session;
-    const { messenger } = relays;
+    const { network, clock } = this.#session;
+    const { messenger } = network.relays;
     const receivers = messenger.observers().filter((id) => !this.hasScreen(id));
     if (receivers.length === 0) return;
     const last = this.#progress;
@@ -106,15 +110,15 @@ export class TraceSender {
   }
 
   #sendDeltas(detail: TraceDetail, batch: TraceBatch<unknown>): void {
-    const { relays, reporter } = this.#session;
-    const { messenger } = relays;
+    const { network, traces } = this.#session;
+    const { messenger } = network.relays;
     const screens = messenger
       .screens()
       .filter((id) => (this.#wanted.get(id) ?? 'brief') === detail);
     const before = this.#sent.get(detail);
     this.#sent.delete(detail);
     if (screens.length === 0) return;
-    const lines = [batch, reporter.publicReport()].flatMap((one) =>
+    const lines = [batch, traces.reporter.publicReport()].flatMap((one) =>
       one ? JSON.stringify(one) : [],
     );
     const text = utf8ToBytes(lines.join('\n'));
@@ -133,15 +137,15 @@ export class TraceSender {
    * text is too long.
    */
   #sendKeyframe(to: MemberId, sent: Sent): boolean {
-    const { relays, reporter } = this.#session;
+    const { network, traces } = this.#session;
     if (sent.keyframe === undefined) sent.keyframe = encodeDelta(sent.text);
     if (sent.keyframe === null) {
       sent.receivers.delete(to);
       return false;
     }
     sent.withKeyframe.add(to);
-    const report = reporter.publicReport();
-    relays.messenger.send(to, [
+    const report = traces.reporter.publicReport();
+    network.relays.messenger.send(to, [
       sectionOfBody('traceDelta', sent.keyframe),
       ...(report ? [encodeSection(report)] : []),
     ]);
@@ -149,12 +153,12 @@ export class TraceSender {
   }
 
   #expectNextBatch(): void {
-    const { clock, reporter, stretcher } = this.#session;
+    const { clock, traces, stretcher } = this.#session;
     this.cancelTimer();
     this.#overdue = clock.setTimeout(
       () => {
         this.served.clear();
-        reporter.report();
+        traces.reporter.report();
       },
       overdueMs + (stretcher.report?.ms ?? 0),
     );

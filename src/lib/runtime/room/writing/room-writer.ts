@@ -62,7 +62,6 @@ interface WriterEpoch {
 export class RoomWriter {
   readonly idle: IdleTracker;
   readonly #session: RoomSession;
-  readonly #changed: () => void;
   #epoch: WriterEpoch | null = null;
   /** The time of turn 0, and the timer of the next turn; `null` while this tab takes no turns. */
   #turns: { readonly firstAt: number; readonly timer: TimerHandle } | null = null;
@@ -70,13 +69,11 @@ export class RoomWriter {
   #knowsRoom = false;
   #isClosed = false;
 
-  /** @param changed called when {@link state} has changed */
-  constructor(session: RoomSession, changed: () => void) {
+  constructor(session: RoomSession) {
     this.#session = session;
-    this.#changed = changed;
     this.idle = new IdleTracker({
       clock: session.clock,
-      broadcast: (message) => session.router.broadcast(message),
+      broadcast: (message) => session.network.router.broadcast(message),
       isSecret: () => session.isSecret,
       onAction: (subject, at) => this.#onAction(subject, at),
     });
@@ -109,7 +106,7 @@ export class RoomWriter {
     const { state } = this;
     if (state === this.#notifiedState) return;
     this.#notifiedState = state;
-    this.#changed();
+    this.#session.changed();
   }
 
   /** A member has announced an action. Only a seat can lie, so only a seat gets the longer rest. */

@@ -100,7 +100,7 @@ export function facilitationOf({
   facilitator,
   bots,
 }: Pick<JoinedRoom, 'session' | 'group' | 'facilitator' | 'bots'>): FacilitationView {
-  const { facilitatorPresence, invitations, freeze, run, clock } = session;
+  const { presence, freeze, run, clock } = session;
   const end = run && facilitator.epochs.agreedEnd(run);
   // A group does not count as lacking a facilitator while its coordinator is present.
   const own = group?.isCoordinatorHere() ? null : absenceOf(session);
@@ -112,13 +112,13 @@ export function facilitationOf({
       name: memberNameTag(id),
       role: id === session.founder ? 'founder' : 'deputy',
       mine: id === session.id,
-      isHere: facilitatorPresence.isHere(id),
+      isHere: presence.facilitators.isHere(id),
     })),
     isFounder,
     mayAddDeputy: isFounder && session.facilitators.length <= policyLimits.deputiesMax,
     pairing: pairingOf(session),
     mayMove,
-    invitations: invitations.shown.map((one) => ({
+    invitations: presence.invitations.shown.map((one) => ({
       ...one,
       name: memberNameTag(one.from),
     })),
@@ -134,7 +134,7 @@ export function facilitationOf({
 }
 
 function pairingOf(session: ScreenSession): PairingView {
-  const { state } = session.pairing;
+  const { state } = session.config.pairing;
   if (state.step !== 'offering') return state;
   const { step, code, devices } = state;
   const [first] = devices;
@@ -160,25 +160,25 @@ function goneBotsOf({ session, bots }: Pick<JoinedRoom, 'session' | 'bots'>): Go
 }
 
 function absenceOf(session: ScreenSession): FacilitatorAbsenceView | null {
-  const { facilitatorPresence, moderation, facilitators, roomConfig } = session;
-  const { goneMs, isAbandoned } = facilitatorPresence;
+  const { presence, moderation, facilitators, roomConfig } = session;
+  const { goneMs, isAbandoned } = presence.facilitators;
   if (goneMs === null || goneMs < shownAfterMs) return null;
   const names = facilitators.flatMap((id) => (moderation.names.has(id) ? memberNameTag(id) : []));
   const hadBots = roomConfig?.bots.some(({ tab }) => facilitators.includes(tab)) ?? false;
   const isSilent = session.links
     .all()
     .some(({ peer, deviceAnswers }) => deviceAnswers && facilitators.includes(peer));
-  const state = facilitatorPresence.isConnecting ? 'connecting' : isSilent ? 'silent' : 'gone';
+  const state = presence.facilitators.isConnecting ? 'connecting' : isSilent ? 'silent' : 'gone';
   return { names, goneMs, state, isAbandoned, hadBots, hadFrozen: Boolean(roomConfig?.frozen) };
 }
 
 /** The facilitator to name on screen: the presenter or founder or, if that one is absent, another who is present. */
 export function displayedFacilitatorOf({
-  facilitatorPresence,
+  presence,
   presenter,
   founder,
   facilitators,
 }: ScreenSession): MemberId {
   const first = presenter ?? founder;
-  return [first, ...facilitators].find((id) => facilitatorPresence.isHere(id)) ?? first;
+  return [first, ...facilitators].find((id) => presence.facilitators.isHere(id)) ?? first;
 }

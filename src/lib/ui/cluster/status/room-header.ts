@@ -183,12 +183,12 @@ export function nextEpochOf({
 const unseatedInGroup =
   'You get a seat in a moment. If the group has lost its quorum, you get one when it has a quorum again.';
 
-function unseatedBecause({ run, wantsSeat, cameBackWiped, id }: ScreenSession): string {
+function unseatedBecause({ run, presence, cameBackWiped, id }: ScreenSession): string {
   if (!run || run.seated) return '';
   if (cameBackWiped) {
     return wipedBecause(run);
   }
-  if (!wantsSeat) return 'This screen takes no seat.';
+  if (!presence.wantsSeat) return 'This screen takes no seat.';
   if (run.setting.voters.includes(id)) {
     return 'You were removed from the cluster. Your replica keeps its log; the leader can admit it again.';
   }

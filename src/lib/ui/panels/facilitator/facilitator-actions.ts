@@ -124,7 +124,7 @@ export function facilitatorActionsOf(
   onProblem: (problem: string) => void,
 ): FacilitatorActions {
   const { facilitator, door, session } = handle;
-  const { pairing } = session;
+  const { pairing } = session.config;
 
   /** The pending writes of lobby settings to the room config. A start waits for them. */
   let choices: Promise<unknown> = Promise.resolve();

@@ -26,7 +26,7 @@ export function rollCallViewOf({ rollCall, session }: JoinedRoom): RollCallView 
     step,
     code,
     counterName: memberNameTag(order.counter),
-    count: code !== null || session.facilitatorPresence.isHere(order.counter) ? count : null,
+    count: code !== null || session.presence.facilitators.isHere(order.counter) ? count : null,
     isConfirmed: order.isConfirmed,
   };
 }

@@ -79,18 +79,14 @@ async function isWiped(
     moderation: { mentioned: [] },
     members: { present: () => [] },
     channel: () => channel,
-    facilitatorPresence: { isHere: () => true },
-    wantsSeat: false,
+    presence: { facilitators: { isHere: () => true }, wantsSeat: false },
+    writer: { idle: { noteAction: () => undefined } },
+    traces: { reporter: { declare: () => undefined } },
+    changed: () => undefined,
     setSecret: () => undefined,
     listen: (listener: (event: unknown) => void) => listeners.push(listener),
   };
-  const quiet = {
-    emit: () => undefined,
-    declare: () => undefined,
-    onAction: () => undefined,
-    isInExperiment: () => false,
-  };
-  const controls = new MemberReplicaControls(session as unknown as RoomSession, quiet);
+  const controls = new MemberReplicaControls(session as unknown as RoomSession, {});
   Object.assign(session, { controls });
   const screen = {
     seatChoice: {},

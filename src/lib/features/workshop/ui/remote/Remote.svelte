@@ -67,7 +67,7 @@
 
   function takePart() {
     seatChoice.setRemote(false);
-    handle.own.setWantsSeat(true);
+    handle.own.presence.setWantsSeat(true);
   }
 </script>
 

@@ -7,18 +7,18 @@ import { limits } from '#protocols/shared/contract/limits.ts';
 import { MemberMap } from '#protocols/shared/kit/collections/member-map.ts';
 import type { TraceBatch } from '#runtime/host/trace/trace-wire.ts';
 import type { FromReplicaWorker } from '#runtime/tab/worker-messages.ts';
-import type { EpochRun } from './epoch/epoch-run.ts';
-import { encodeSection } from './guard/sections.ts';
-import type { RoomMessage } from './messages.ts';
+import type { EpochRun } from '../epoch/epoch-run.ts';
+import { encodeSection } from '../guard/sections.ts';
+import type { RoomMessage } from '../messages.ts';
 import type { MachineReport } from '#runtime/reports/machine.ts';
 import {
   declaredFaults,
   buildMachineReport,
   RedundantReportFilter,
   buildStoreReport,
-} from './status-reports.ts';
-import type { RoomSession } from './session.ts';
-import type { SessionEvent } from './session-events.ts';
+} from '../status-reports.ts';
+import type { RoomSession } from '../session.ts';
+import type { SessionEvent } from '../session-events.ts';
 
 type FaultsMessage = Extract<RoomMessage, { type: 'faults' }>;
 type Store = Extract<FromReplicaWorker, { type: 'store' }>;
@@ -28,7 +28,6 @@ const storeRepeatMs = 10_000;
 
 export class StatusReporter {
   readonly #session: RoomSession;
-  readonly #emit: (update: SessionEvent) => void;
   readonly #filter = new RedundantReportFilter();
   /** The last faults that each member has declared. They can arrive before the room config of their epoch. */
   readonly #faults = new MemberMap<FaultsMessage>();
@@ -37,15 +36,17 @@ export class StatusReporter {
   #writersDueAt = 0;
   #lastBatch: TraceBatch<unknown> | null = null;
 
-  /** @param emit notifies this tab's own screen */
-  constructor(session: RoomSession, emit: (update: SessionEvent) => void) {
+  constructor(session: RoomSession) {
     this.#session = session;
-    this.#emit = emit;
   }
 
-  /** Broadcasts the faults of this tab's links, unless they are secret. */
-  declareFaults(): void {
-    for (const message of this.catchUpMessages()) this.#session.router.broadcast(message);
+  /** Broadcasts the faults of this tab's links and the state of its replica, unless they are secret. */
+  declare(): void {
+    const { run, network, isSecret } = this.#session;
+    for (const message of this.catchUpMessages()) network.router.broadcast(message);
+    this.report();
+    // Publish a trace now: after a heal, screens must see the partitioned log before a new leader overwrites it.
+    if (!isSecret) run?.machine?.askForTrace();
   }
 
   /** The link faults, for a latecomer. An empty list is sent too, because a screen may have faults from before a reload. */
@@ -60,7 +61,7 @@ export class StatusReporter {
     const { cluster, faults } = message;
     this.#faults.set(from, message);
     if (cluster === this.#session.run?.setting.cluster)
-      this.#emit({ type: 'faults', from, faults });
+      this.#session.emit({ type: 'faults', from, faults });
   }
 
   /** Shows the faults that were declared before this tab entered the epoch. */
@@ -76,12 +77,12 @@ export class StatusReporter {
 
   /** Reports the machine's status. The broadcast is skipped if it would tell the others nothing new. */
   reportChange(to: 'all' | 'own screen' = 'all', except?: ReadonlySet<MemberId>): void {
-    const { id, clock, relays } = this.#session;
+    const { id, clock, network } = this.#session;
     const report = this.#currentReport();
     if (!report) return;
     const isDue = to === 'all' && this.#filter.passes(report, clock.now());
-    if (isDue && this.#isPublic) relays.messenger.broadcast(encodeSection(report), except);
-    this.#emit({ type: 'machine', from: id, report });
+    if (isDue && this.#isPublic) network.relays.messenger.broadcast(encodeSection(report), except);
+    this.#session.emit({ type: 'machine', from: id, report });
   }
 
   /** The current machine report for the other members; `null` if this tab has no seat or keeps its state secret. */
@@ -107,12 +108,12 @@ export class StatusReporter {
 
   /** Sends the replica's state to a screen that has just opened. A crashed or frozen replica would publish no batch. */
   sendSnapshot(to: MemberId): void {
-    const { run, relays } = this.#session;
+    const { run, network } = this.#session;
     if (!run || !this.#isPublic) return;
     const store = run.membership.members.includes(to) ? null : this.#currentStore();
     const storeReport = store && buildStoreReport(run, store);
     const messages = [this.#summaryBatch(), this.#currentReport(), storeReport];
-    relays.messenger.send(to, messages.filter((one) => one !== null).map(encodeSection));
+    network.relays.messenger.send(to, messages.filter((one) => one !== null).map(encodeSection));
   }
 
   /** Makes the next regular report complete for `peer`. A seat has its own store, so the watchers get no copy for it. */
@@ -135,9 +136,9 @@ export class StatusReporter {
 
   /** Sends the periodic reports; call it every second or two. `members` counts this member and its linked peers. */
   tick(members: number): void {
-    const { roomConfig, machine, clock, traceSender } = this.#session;
+    const { roomConfig, machine, clock, traces } = this.#session;
     // In a large room, hidden pages and relays get no trace, and rely on these reports.
-    if (roomConfig?.relayed || members > limits.smallRoomMax) this.report(traceSender.served);
+    if (roomConfig?.relayed || members > limits.smallRoomMax) this.report(traces.sender.served);
     else this.reportChange();
     const isDue = clock.now() >= this.#storeDueAt;
     if (isDue && machine?.condition === 'running') this.#reportStore();
@@ -146,14 +147,14 @@ export class StatusReporter {
 
   /** After a removal, a facilitator must know who wrote what. Its own replica does not, if it took a snapshot of another. */
   #reportWriters(): void {
-    const { id, run, relays, moderation, facilitators, clock } = this.#session;
+    const { id, run, network, moderation, facilitators, clock } = this.#session;
     const store = this.#currentStore();
     if (!run || !store || !this.#isPublic || !moderation.rules.hasRemoved) return;
     if (clock.now() < this.#writersDueAt) return;
     this.#writersDueAt = clock.now() + storeRepeatMs;
     for (const to of facilitators) {
       if (to !== id && run.membership.members.includes(to))
-        relays.messenger.send(to, [encodeSection(buildStoreReport(run, store))]);
+        network.relays.messenger.send(to, [encodeSection(buildStoreReport(run, store))]);
     }
   }
 
@@ -182,11 +183,11 @@ export class StatusReporter {
   }
 
   #reportStore(): void {
-    const { id, run, relays, clock } = this.#session;
+    const { id, run, network, clock } = this.#session;
     const update = this.#currentStore();
     if (!run || !update) return;
     this.#storeDueAt = clock.now() + storeRepeatMs;
-    this.#emit({ ...update, from: id });
-    relays.reportStore(() => encodeSection(buildStoreReport(run, update)));
+    this.#session.emit({ ...update, from: id });
+    network.relays.reportStore(() => encodeSection(buildStoreReport(run, update)));
   }
 }

@@ -176,6 +176,20 @@ if (isFullSize) {
     );
   });
 
+  test('a group starts after the keys that made up its broken cluster have moved on', async () => {
+    const { failure } = await playFuzzPlan(
+      parseFuzzPlan(
+        '143 hotstuff wifi -linear-view-change; Ana, Ben insecure -40000, Cleo, Dan isolated insecure stops 1500, ' +
+          'bot; rule the clocks 0 77 3000, write 0 163 3000, keys enter 0 318 3000, several latecomers 0 591 3000, ' +
+          'begin an experiment 30 511 50, keys forge statuses 34 93 3000 twice, wait for the groups 58 568 50, ' +
+          'choose the words 45 366 1000, begin an experiment 24 490 1000, latecomer 51 265 3000, cut 24 776 50, ' +
+          'offline 14 921 3000, heal the groups 31 685 1000, read the board 57 713 1000; 70 keys seated, roll call, ' +
+          'summary',
+      ),
+    );
+    expect(failure).toBeNull();
+  });
+
   test('a group in which nobody presses gets a true outcome, also after a reload', async () => {
     const { failure, reached } = await playFuzzPlan(
       parseFuzzPlan(

@@ -68,7 +68,8 @@ export function committingGroup(people = 4, protocol: 'pbft' | 'raft' = 'pbft') 
     nameOf: () => '語'.repeat(24),
   };
   const picture = () => groupPictureOf(group, context);
-  group.confirmed = groupFindingsOf(group, picture(), context)?.confirmed ?? null;
+  const findings = () => groupFindingsOf(group, picture(), context);
+  group.confirmed = findings()?.confirmed ?? null;
   return {
     say,
     statuses,
@@ -76,6 +77,7 @@ export function committingGroup(people = 4, protocol: 'pbft' | 'raft' = 'pbft') 
     group,
     witnesses: () => witnessesOf(group, context),
     picture,
+    findings,
     problem: () => firstMemberProblem(group, picture(), context),
   };
 }

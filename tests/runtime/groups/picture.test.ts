@@ -118,3 +118,13 @@ test('a first member is replaced on the word of half of the group, and not of on
   say(2, null);
   expect(problem()).toBe('gives no seats');
 });
+
+test('a confirmed cluster is forgotten when most members know none, unless the first member reports one', () => {
+  const { say, findings } = committingGroup(5);
+  for (const latecomer of [2, 3, 4]) say(latecomer, null);
+  expect(findings()).toBeNull();
+  say(0, null);
+  expect(findings()).toMatchObject({ confirmed: null });
+  for (const witness of [2, 3]) say(witness, {});
+  expect(findings()?.confirmed).toMatchObject({ harm: null });
+});

@@ -197,12 +197,27 @@ function progressOf(
   return running.length < quorum ? 'starting' : 'stalled';
 }
 
-/** What the table should remember of `picture`; `null` unless most members report its cluster. */
+/**
+ * Whether most members know no cluster in the group's room, and its first member reports none. A confirmed one was then
+ * made up by earlier members. It must be forgotten, because a broken group starts no epoch.
+ */
+function hasNoCluster(group: BreakoutGroup, context: GroupPictureContext): boolean {
+  const reports = reportsOf(group, context);
+  const without = [...reports.values()].filter((cluster) => cluster === null).length;
+  const [first] = group.members;
+  return !(first && reports.get(first.id)) && without >= majority(countMembers(group, context));
+}
+
+/** What the table should remember of `picture`; `null` unless most members report its cluster, or that there is none. */
 export function groupFindingsOf(
   group: BreakoutGroup,
   picture: GroupPicture,
   context: GroupPictureContext,
 ): GroupFindings | null {
+  if (hasNoCluster(group, context)) {
+    const voters = group.members.flatMap(({ id, keepsVote }) => (keepsVote ? id : []));
+    return { confirmed: null, voters };
+  }
   const witnesses = witnessesOf(group, context);
   if (!witnesses?.confirm(() => true)) return null;
   const { cluster } = witnesses;

@@ -21,12 +21,6 @@ export interface ChronicleEntry<
 
 const lineSchema = v.object({ at: timeSchema, event: v.unknown() });
 
-export const chronicleLineOf = ({ at, event }: ChronicleEntry<unknown>): object => ({
-  type: 'event',
-  at,
-  event,
-});
-
 /** Reads the lines of a chronicle in their order, because the form of an event depends on the epoch before it. */
 export class ChronicleReader {
   /** How many events this version could not read. */

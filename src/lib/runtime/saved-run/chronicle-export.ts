@@ -2,7 +2,6 @@
 import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import { isSeatUpdate, type ClusterEvent } from '#runtime/cluster/cluster-events.ts';
 import type { Chronicle } from '#runtime/chronicle/chronicle.ts';
-import { chronicleLineOf } from '#runtime/chronicle/chronicle-format.ts';
 import { namedRosterOf } from '#runtime/membership/genesis.ts';
 import type { Moderation } from '#runtime/room/moderation/moderation.ts';
 import type { Anonymizer } from './anonymizer.ts';
@@ -61,7 +60,7 @@ export class ChronicleExport {
         }
         const unnamed = this.#takeNames(event);
         const shown = anonymizer ? await anonymizer.event(unnamed) : this.#shown(unnamed);
-        if (shown) lines.push(chronicleLineOf({ at, event: shown }));
+        if (shown) lines.push({ type: 'event', at, event: shown });
         else this.omitted.add('proofs');
       }
       yield { lines, share: part.share };

@@ -33,11 +33,16 @@ test(
   },
 );
 
-test('by keyboard, the header’s search leads to a rule in a folded list', async ({ page }) => {
+test('by keyboard, the header’s search gives a definition, and leads to a rule in a folded list', async ({
+  page,
+}) => {
   await page.goto('/#/about');
   await page.getByRole('link', { name: 'Search' }).press('Enter');
   await expect(page.getByRole('searchbox')).toBeFocused();
   await page.keyboard.type('joint consensus\n');
+  await expect(page.locator(':focus')).toContainText('In joint consensus, Raft passes');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
   await expect(page.getByText(/^Changing one voter takes one entry/)).toBeInViewport();
 });
 

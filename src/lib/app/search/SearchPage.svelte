@@ -6,7 +6,7 @@
   const examples = ['three-chain', 'Figure 8', 'view change', 'etcd', 'first workshop', 'Docker'];
 </script>
 
-<Page title="Search" lead="Lessons, scenarios, protocols, the glossary and the guides.">
+<Page title="Search" lead="The papers’ terms, lessons, scenarios, protocols and guides.">
   <SiteSearch autofocus>
     <p class="wrap">
       {#each examples as q (q)}

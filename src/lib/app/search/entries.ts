@@ -1,7 +1,6 @@
 /** Collects all that the search can find, from the data that the pages show. It runs in Node, while the page is built. */
 import { readFileSync } from 'node:fs';
 import { protocolNames } from '#protocols/registry.ts';
-import { chapterTitles } from '#features/workshop/lessons/chapters.ts';
 import { lessons } from '#features/workshop/lessons/content/index.ts';
 import type { Lesson } from '#features/workshop/lessons/lesson.ts';
 import { lessonAddress } from '#features/workshop/ui/learn/completion.ts';
@@ -10,14 +9,13 @@ import type { SearchEntry } from '#ui/base/search/search-entry.ts';
 import { guideAddress } from '#ui/base/site/guide-address.ts';
 import { guideIdOf, rootGuides } from '#app/guides/guide.ts';
 import { guideSectionsOf } from '#app/guides/markdown.ts';
-import { glossaryEntriesOf } from './glossary-entries.ts';
+import { collectDefinitions } from './definitions.ts';
 import { protocolEntriesOf } from './protocol-entries.ts';
 
 function lessonEntryOf(lesson: Lesson): SearchEntry {
-  const { title, subject, goal, chapter, steps, notes, verdict, realCase } = lesson;
+  const { title, subject, goal, steps, verdict, realCase } = lesson;
   const systems = realCase?.systems ?? [];
   const stepTexts = steps.flatMap(({ ask, caption }) => [caption, ask?.given, ask?.text, ask?.why]);
-  const texts = [chapterTitles[chapter], notes.belief, notes.talk, ...stepTexts, verdict];
   return {
     kind: 'Lesson',
     href: lessonAddress(lesson),
@@ -29,7 +27,7 @@ function lessonEntryOf(lesson: Lesson): SearchEntry {
       ...(realCase ? [realCase.text] : []),
       ...systems.map(({ product, setting }) => `${product}: ${setting}`),
     ],
-    hiddenText: texts.filter(Boolean).join(' '),
+    hiddenText: [...stepTexts, verdict].filter(Boolean).join(' '),
   };
 }
 
@@ -87,13 +85,13 @@ function guideEntriesOf(path: string): SearchEntry[] {
 /** @param docs the paths of the files in `src/docs` */
 export async function collectSearchEntries(docs: readonly string[]): Promise<SearchEntry[]> {
   const ofProtocols = await Promise.all(protocolNames.map(protocolEntriesOf));
-  const places = [
+  return [
     ...lessons.map(lessonEntryOf),
     ...pageEntries,
     ...withoutRepeats(ofProtocols.flat()),
     ...[...docs, ...Object.keys(rootGuides)].flatMap(guideEntriesOf),
+    ...(await collectDefinitions()),
   ];
-  return [...places, ...glossaryEntriesOf(places)];
 }
 
 /** The forms of a protocol share rules, and protocols share lies. The search lists each once, for the first protocol. */

@@ -15,12 +15,8 @@ import { selectReadmeRules } from '#ui/cluster/diagram/readme-rules.ts';
 type Part = Omit<SearchEntry, 'context'>;
 
 function pageOf(href: string, { harness, guide, keyFigures }: ProtocolArticleData): Part {
-  const { title, tagline, terms } = harness.protocol;
+  const { title, tagline } = harness.protocol;
   const papers = guide.firstPaper ? [guide.firstPaper, guide.paper] : [guide.paper];
-  const messages = [
-    ...terms.letters.map(({ name, meaning }) => [name, meaning]),
-    ...Object.entries(guide.messages ?? {}),
-  ];
   return {
     kind: 'Protocol',
     href,
@@ -30,7 +26,7 @@ function pageOf(href: string, { harness, guide, keyFigures }: ProtocolArticleDat
       guide.overview,
       tagline,
       ...papers.map((paper) => `${paper.title}, by ${paper.authors}, ${paper.year}`),
-      ...messages.map(([name, meaning]) => `${name}: ${meaning}`),
+      ...Object.entries(guide.messages ?? {}).map(([name, meaning]) => `${name}: ${meaning}`),
       ...keyFigures.map((figure) => `${figure.title}: ${figure.value}; ${figure.remark}`),
       ...(guide.usesRemark ? [guide.usesRemark] : []),
     ],
@@ -80,7 +76,7 @@ export async function protocolEntriesOf(name: ProtocolName): Promise<SearchEntry
       kind,
       href,
       title,
-      names: [],
+      names: [title],
       passages: [remark],
     }));
   const parts = [

@@ -5,17 +5,23 @@
   const { hits }: { readonly hits: readonly SearchHit[] } = $props();
 </script>
 
+{#snippet texts({ entry, title, excerpt }: SearchHit)}
+  <strong><Text value={title} /></strong>
+  <span class="small soft">
+    <Text value={[entry.kind, entry.context].filter(Boolean).join(' · ')} />
+  </span>
+  <span class="excerpt"><Text value={excerpt} /></span>
+{/snippet}
+
 {#if hits.length > 0}
   <ol class="surface" aria-label="Results">
-    {#each hits as { entry, title, excerpt } (entry)}
+    {#each hits as hit (hit.entry)}
       <li>
-        <a href={entry.href}>
-          <strong><Text value={title} /></strong>
-          <span class="small soft">
-            <Text value={[entry.kind, entry.context].filter(Boolean).join(' · ')} />
-          </span>
-          <span class="excerpt"><Text value={excerpt} /></span>
-        </a>
+        {#if hit.entry.kind === 'Definition'}
+          <div class="hit definition" tabindex="-1">{@render texts(hit)}</div>
+        {:else}
+          <a class="hit" href={hit.entry.href}>{@render texts(hit)}</a>
+        {/if}
       </li>
     {/each}
   </ol>
@@ -32,7 +38,7 @@
     border-top: 1px solid var(--line);
   }
 
-  a {
+  .hit {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     padding: var(--s3) var(--s4);
@@ -45,10 +51,13 @@
   }
 
   strong {
-    color: var(--ok);
     font-size: 1.0625rem;
     font-weight: var(--semibold);
     line-height: 1.3;
+  }
+
+  a strong {
+    color: var(--ok);
   }
 
   .excerpt {

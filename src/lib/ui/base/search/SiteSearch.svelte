@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { tick, type Snippet } from 'svelte';
   import { goto } from '$app/navigation';
   import { navigating, page } from '$app/state';
   import Icon from '#ui/base/kit/graphics/Icon.svelte';
@@ -53,11 +53,16 @@
     return () => clearTimeout(timer);
   });
 
+  let resultsBox = $state<HTMLElement>();
+
+  /** A definition opens nothing. It takes the focus, so that a screen reader reads it, and a phone hides its keyboard. */
   async function openFirstHit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     await Promise.all([loadIndex(), keepQuery()]);
     const first = results?.hits[0];
-    if (first) await goto(first.entry.href);
+    if (first && first.entry.kind !== 'Definition') return goto(first.entry.href);
+    await tick();
+    resultsBox?.querySelector<HTMLElement>('.definition')?.focus();
   }
 
   const status = $derived.by(() => {
@@ -74,7 +79,7 @@
   <!-- svelte-ignore a11y_autofocus (only on the page that exists for this field) -->
   <input
     type="search"
-    aria-label="Search lessons, scenarios, protocols and guides"
+    aria-label="Search terms, lessons, scenarios, protocols and guides"
     placeholder="Search: view change, etcd …"
     maxlength={queryLengthMax}
     autocapitalize="none"
@@ -87,7 +92,7 @@
   />
 </form>
 <!-- Keep the results tall during a search. If the page shrank, the field would move while the user types. -->
-<div class={{ searching: isSearching }}>
+<div class={{ searching: isSearching }} bind:this={resultsBox}>
   <p class="small soft" role="status"><Text value={status} /></p>
   {#if results}<SearchHits hits={results.hits} />{/if}
   {#if !isSearching}{@render children()}{/if}

@@ -13,21 +13,21 @@ function indexOfBest(texts: readonly string[], phrase: string): number {
   return fits.indexOf(Math.max(...fits));
 }
 
-/** The entry's beginning if the query names it, and otherwise the passage that has the query. */
-export function excerptOf({ title, names, passages }: SearchEntry, query: string): string {
+/** The whole of a definition. Of another entry, its beginning if the query names it, or else the passage with the query. */
+export function excerptOf({ kind, title, names, passages }: SearchEntry, query: string): string {
   const phrase = phraseOf(query);
   const isNamed = [title, ...names].some((name) => phraseOf(name).includes(phrase));
   const passage = passages[isNamed ? 0 : indexOfBest(passages, phrase)] ?? '';
-  if (passage.length <= lengthMax) return passage;
+  if (kind === 'Definition' || passage.length <= lengthMax) return passage;
   const sentences = passage.split(/(?<=[.?!]) /);
   const rest = sentences.slice(isNamed ? 0 : indexOfBest(sentences, phrase)).join(' ');
   return rest.length <= lengthMax ? rest : `${rest.slice(0, rest.lastIndexOf(' ', lengthMax))} …`;
 }
 
-/** A term of the glossary stands under the name that was typed. If its definition lacks that name, it refers to its own. */
+/** A definition stands under the name that was typed. If its text lacks that name, it refers to its own. */
 export function titleOf({ kind, title, names, passages }: SearchEntry, query: string): string {
   const name = names.find((one) => compactNameOf(one) === compactNameOf(query));
-  if (kind !== 'Glossary' || name === undefined || name === title) return title;
-  const isDefined = phraseOf(passages.join(' ')).includes(phraseOf(name));
-  return isDefined ? name : `${name}: see ${title}`;
+  if (kind !== 'Definition' || name === undefined || name === title) return title;
+  if (phraseOf(passages.join(' ')).includes(phraseOf(name))) return name;
+  return phraseOf(name).includes(phraseOf(title)) ? title : `${name}: see ${title}`;
 }

@@ -7,12 +7,13 @@ export interface SearchEntry {
     | 'Rule'
     | 'Mistake'
     | 'Lie'
-    | 'Glossary'
+    | 'Definition'
     | 'Guide'
     | 'Page';
+  /** The place that a hit opens. A definition opens nothing: this place follows it, if it has one. */
   readonly href: string;
   readonly title: string;
-  /** What the entry belongs to, such as its protocol or its guide. A term of the glossary names what its link opens. */
+  /** What the entry belongs to, such as its protocol or its guide. */
   readonly context: string;
   /** The terms that the entry is about. If a query is one of them, the entry comes before those that only mention it. */
   readonly names: readonly string[];
@@ -20,4 +21,6 @@ export interface SearchEntry {
   readonly passages: readonly string[];
   /** Text that is searched but never shown, such as the answers of a lesson. */
   readonly hiddenText?: string;
+  /** The protocols that a definition is about. A general one has none. */
+  readonly protocols?: readonly string[];
 }

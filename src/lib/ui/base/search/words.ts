@@ -5,8 +5,10 @@ const fillers = new Set(
   'a an and are can do does for how i in is it my of on or the to what when why with'.split(' '),
 );
 
+export const isFiller = (word: string): boolean => fillers.has(word);
+
 /** The words of `text` in small letters, without accents and without the ’s of a possessive. */
-function wordsOf(text: string): string[] {
+export function wordsOf(text: string): string[] {
   const plain = text
     .normalize('NFKD')
     .replaceAll(/\p{M}|['’]s\b/gu, '')
@@ -17,7 +19,7 @@ function wordsOf(text: string): string[] {
 /** The words that say what a query is about. A query of nothing but fillers keeps them. */
 export function keywordsOf(query: string): string[] {
   const words = wordsOf(query);
-  const keywords = words.filter((word) => !fillers.has(word));
+  const keywords = words.filter((word) => !isFiller(word));
   return keywords.length > 0 ? keywords : words;
 }
 
@@ -38,12 +40,21 @@ export function indexTermsOf(compound: string): string[] {
   return [...new Set([...words, ...words.map(stemmer)])];
 }
 
-/** The keywords of `text` in the singular, each between spaces, so that `includes` finds a whole phrase. */
+/** A word in the singular and in American spelling. Unlike a stem, it tells *prepared* from *PREPARE*. */
+const plainFormOf = (word: string): string =>
+  word
+    .replace(/(?<=..)ies$/, 'y')
+    .replace(/(?<=ch|sh|x)es$|(?<=...)s$/, '')
+    .replace(/(?<=...)is(?=ed$|ation$)/, 'iz');
+
+/** The plain keywords of `text`, each between spaces, so that `includes` finds a whole phrase. */
 export function phraseOf(text: string): string {
-  return ` ${keywordsOf(splitCamelCase(text)).join(' ')} `.replaceAll('s ', ' ');
+  return ` ${keywordsOf(splitCamelCase(text)).map(plainFormOf).join(' ')} `;
 }
 
-/** A name without its spaces, hyphens and plural. Unlike a stem, it tells *prepared* from *PREPARE*. */
+/** A name without its article, spaces, hyphens and plurals. */
 export function compactNameOf(name: string): string {
-  return keywordsOf(name).join('').replace(/s$/, '');
+  return wordsOf(name.replace(/^(an?|the) /i, ''))
+    .map(plainFormOf)
+    .join('');
 }

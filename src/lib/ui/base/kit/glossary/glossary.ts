@@ -226,7 +226,11 @@ export const glossary: readonly GlossaryEntry[] = [
     'trust-nobody',
     'A backup gets the proposals of the primary and votes on them.',
   ),
-  glossaryEntry('operation', 'whose-log', 'An operation is a command with its number in the log.'),
+  glossaryEntry(
+    'operation',
+    'whose-log',
+    'An operation is a command of a client; in Viewstamped Replication, it has its number in the log.',
+  ),
   glossaryEntry(
     'label',
     'whose-log',
@@ -335,17 +339,17 @@ export const glossary: readonly GlossaryEntry[] = [
   glossaryEntry(
     'height',
     'locked-in',
-    'A height is a place in the chain: Tendermint decides one after the other, each in one or more rounds.',
+    'A height is a place in a chain of blocks, counted from its start; each height gets one decision, which may take several rounds or views.',
   ),
   glossaryEntry(
     'prevote, prevoted',
     'locked-in',
-    'A prevote is the first vote of a round: for the proposal, or for nothing.',
+    'In Tendermint, a prevote is the first vote of a round: for the proposal, or for nothing.',
   ),
   glossaryEntry(
     'precommit, precommitted',
     'locked-in',
-    'A precommit is the second vote of a round: a quorum of them for one value decides it.',
+    'In Tendermint, a precommit is the second vote of a round: a quorum of them for one value decides it.',
   ),
   glossaryEntry(
     'nil',

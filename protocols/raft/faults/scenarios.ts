@@ -590,7 +590,7 @@ export const scenarios: readonly Scenario[] = [
           {
             at: 60,
             title: 'Two votes each',
-            text: 'S1 and S2 stood for election at the same moment. Each has two of four votes, and three are needed. So term 1 has no leader.',
+            text: 'S1 and S2 stood for election at the same moment. Each has two of four votes, and three are needed. So term 1 has no leader: a split vote.',
           },
           {
             at: 700,

@@ -137,6 +137,8 @@ test('every lesson and scenario is among the first three hits for its title', as
 });
 
 test('a hit shows the passage with the query, but never the answer of a lesson', () => {
+  const raft = index.search('appendentries').hits.find(({ title }) => title === 'Raft');
+  expect(present(raft).excerpt).toMatch(/^AppendEntries: /);
   expect(firstHit('client isolation').excerpt).toMatch(/^Client isolation\./);
   const { verdict, goal, id } = present(lessons.find((lesson) => lesson.id === 'two-are-left'));
   const hit = index.search(verdict).hits.find(({ entry }) => entry.href === `#/lessons/${id}`);

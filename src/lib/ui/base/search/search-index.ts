@@ -89,7 +89,10 @@ export class SearchIndex {
     const titled = fitting.flatMap(titledBy);
     if (term?.surplus === 0) {
       const defined = [...definitionsOf(term), ...this.#placesWith(term, places)];
-      return { hits: hitsOf([...titled, ...defined], term.name), isExact: true };
+      return {
+        hits: hitsOf([...titled, ...defined], spellingsOf(term)[0] ?? query),
+        isExact: true,
+      };
     }
     for (const attempt of attempts) {
       const ranked = this.#rank(query, attempt);
@@ -116,22 +119,18 @@ export class SearchIndex {
 
   /** The entries in which a term appears: first the pages of its definitions, and last the mistakes and lies. */
   #placesWith(term: Naming, named: readonly SearchEntry[]): SearchEntry[] {
-    const definitions = definitionsOf(term);
-    const pages = definitions.flatMap(
+    const pages = definitionsOf(term).flatMap(
       ({ href }) => this.#entries.find((one) => one.href === href && !isDefinition(one)) ?? [],
     );
-    // The query has lost the capitals that divide a name such as `nextIndex`.
-    const spellings = definitions
-      .flatMap(({ names }) => names)
-      .filter((name) => compactNameOf(name) === compactNameOf(term.name));
-    const ranked = [...new Set([term.name, ...spellings])]
+    const spellings = [...new Set([...spellingsOf(term), term.name])];
+    const ranked = spellings
       .flatMap((name) =>
         this.#rank([name, ...term.protocols].join(' '), { combineWith: 'AND' }, name),
       )
       .filter((one) => !isDefinition(one))
       .toSorted((a, b) => Number(isRun(a)) - Number(isRun(b)));
     return [...new Set([...pages, ...named, ...ranked])].filter((place) =>
-      [term.name, ...spellings].some((name) => mentions(place, name)),
+      spellings.some((name) => mentions(place, name)),
     );
   }
 
@@ -161,6 +160,12 @@ const isRun = ({ kind }: SearchEntry): boolean => kind === 'Mistake' || kind ===
 const definitionsOf = ({ entries }: Naming): SearchEntry[] =>
   entries.filter(isDefinition).slice(0, definitionsMax);
 
+/** A term as its definitions write it. The query has lost the capitals that divide a name such as `nextIndex`. */
+const spellingsOf = (term: Naming): string[] =>
+  definitionsOf(term)
+    .flatMap(({ names }) => names)
+    .filter((name) => compactNameOf(name) === compactNameOf(term.name));
+
 /** The places whose title is the whole query. They come even before a definition, unless they are a part of a guide. */
 const titledBy = ({ name, entries, isWhole }: Naming): SearchEntry[] =>
   entries.filter(
@@ -181,8 +186,8 @@ function fieldsOf(entry: SearchEntry): Record<'title' | 'context' | 'text', stri
 
 /** Whether `name` appears in the place that `entry` opens. */
 export function mentions(entry: SearchEntry, name: string): boolean {
-  const { title, text } = fieldsOf(entry);
-  return phraseOf(isRun(entry) ? title : `${title} ${text}`).includes(phraseOf(name));
+  const texts = isRun(entry) ? [] : [entry.context, fieldsOf(entry).text];
+  return [entry.title, ...texts].some((text) => phraseOf(text).includes(phraseOf(name)));
 }
 
 function phraseWeightOf(entry: SearchEntry, phrase: string): number {

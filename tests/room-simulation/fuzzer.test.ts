@@ -201,6 +201,12 @@ if (isFullSize) {
     expect(reached).toContain('a true board: an experiment is done');
   });
 
+  test('a seat that fell silent while nothing was recorded is silent in the saved run', async () => {
+    const plan =
+      '1 raft wifi; Ana, Ben, Cleo; record 0 0 500, freeze the tab 2 0 6000, record 0 0 300, crash 1 0 3000';
+    expect((await playFuzzPlan(parseFuzzPlan(plan))).failure).toBeNull();
+  });
+
   test('a room whose quorum needs a former liar goes on without an excuse', async () => {
     const plan = parseFuzzPlan(
       '907383437 hotstuff wifi writing slow reputation; ' +

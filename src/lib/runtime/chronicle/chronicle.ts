@@ -97,8 +97,8 @@ export class Chronicle {
   readonly #unwritten: TabValue<Piece | null>;
   readonly #opened: Promise<void>;
   readonly #stopListening: () => void;
-  /** The events whose facts still hold, oldest first. */
-  readonly #facts = new Map<string, ClusterEvent>();
+  /** The events whose facts still hold, oldest first, each with its time on the page's clock. */
+  readonly #facts = new Map<string, ChronicleEntry<ClusterEvent>>();
   readonly #operationBudgets = new MemberMap<RateLimiter>();
   /** The number of the newest piece, or -1; `null` until the disk has answered. */
   #number: number | null = null;
@@ -159,7 +159,7 @@ export class Chronicle {
     const key = factKeyOf(event);
     if (key !== null) {
       this.#facts.delete(key);
-      this.#facts.set(key, event);
+      this.#facts.set(key, { at: clock.now(), event });
     }
     if (!this.#isOn) return;
     this.#isErased = false;
@@ -282,12 +282,14 @@ export class Chronicle {
     if (piece.number > this.#erasedUpTo) await this.#slot(piece.number).save(piece);
   }
 
+  /** A restated report has its age, because a silent seat must not look as if it had just reported. */
   #restate(): void {
-    this.#restated = [...this.#facts.values()].map((event) =>
-      this.#textOf(
-        event.type === 'steps' ? { ...event, batch: { ...event.batch, events: [] } } : event,
-      ),
-    );
+    this.#restated = [...this.#facts.values()].map(({ at, event }) => {
+      const agoMs = Math.round(this.#session.clock.now() - at);
+      if (event.type === 'steps')
+        return this.#textOf({ ...event, agoMs, batch: { ...event.batch, events: [] } });
+      return this.#textOf(event.type === 'machine' ? { ...event, agoMs } : event);
+    });
   }
 
   #erase(): void {

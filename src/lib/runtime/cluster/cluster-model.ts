@@ -120,11 +120,13 @@ export class ClusterModel {
       case 'steps':
         return this.#changeSeat(event.from, (seat) => {
           const { leaderTimers } = protocolNamed(genesis.protocol).terms;
-          if (seat.applySteps(event.batch, leaderTimers, now))
+          if (seat.applySteps(event.batch, leaderTimers, now - (event.agoMs ?? 0)))
             this.#forks.add(event.from, event.batch.digests ?? []);
         });
       case 'machine':
-        return this.#changeSeat(event.from, (seat) => seat.applyReport(event.report, now));
+        return this.#changeSeat(event.from, (seat) =>
+          seat.applyReport(event.report, now - (event.agoMs ?? 0)),
+        );
       case 'faults':
         return this.#changeSeat(event.from, (seat) => seat.applyFaults(event.faults));
       case 'observed':

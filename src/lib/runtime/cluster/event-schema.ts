@@ -102,6 +102,8 @@ const eventOf = <const Type extends string, const Fields extends v.ObjectEntries
 ) => v.object({ type: v.literal(type), ...fields });
 
 const from = replicaIdSchema;
+/** Set where a chronicle restates a report: how long ago it arrived, in ms. */
+const agoMs = v.exactOptional(timeSchema);
 const configuration: v.GenericSchema<unknown, ReplicaSummary['configuration']> =
   configurationSchema;
 const isWrite = (command: Command): command is Exclude<StoreCommand, { op: 'get' }> =>
@@ -126,7 +128,7 @@ const commonEventSchemas = [
     /** Set if clients report their operations. Older chronicles have only the observer's `sent` and `answer`. */
     hasOperations: v.exactOptional(v.literal(true)),
   }),
-  eventOf('machine', { from, report: v.object(machineReportSchema.entries) }),
+  eventOf('machine', { from, agoMs, report: v.object(machineReportSchema.entries) }),
   // The faults that a member has set on its own links. A watcher may have some too.
   eventOf('faults', { from, faults: readonlyListOf(linkFaultSchema, membersMax) }),
   eventOf('store', {
@@ -215,6 +217,6 @@ const commonEventSchemas = [
 /** The form of the events in an epoch of `protocol`; with `null`, of those that need no protocol. */
 export const eventSchemaOf = (protocol: RoomProtocolName | null) =>
   v.variant('type', [
-    ...(protocol ? [eventOf('steps', { from, batch: batchSchemaOf(protocol) })] : []),
+    ...(protocol ? [eventOf('steps', { from, agoMs, batch: batchSchemaOf(protocol) })] : []),
     ...commonEventSchemas,
   ]);

@@ -278,10 +278,12 @@ export class ClusterPresenter {
   }
 
   /** Notes when `update` arrived. After a silence, even a repeated one changes the picture: its seat is no longer grey. */
-  #endsSilence({ type, from }: SeatUpdate, now: number): boolean {
+  #endsSilence(update: SeatUpdate, now: number): boolean {
+    const { type, from } = update;
+    const agoMs = 'agoMs' in update ? (update.agoMs ?? 0) : 0;
     if (type === 'faults') return false;
     const silentMs = now - (this.#arrivedAt.get(from) ?? now);
-    this.#arrivedAt.set(from, now);
+    this.#arrivedAt.set(from, now - agoMs);
     return silentMs > seatStaleMs;
   }
 

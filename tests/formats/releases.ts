@@ -25,11 +25,14 @@ export function expectedOf<T>(path: string): T {
 }
 
 /** Changes the version of a protocol until the test ends, as a release does that has changed its core. */
-export function shiftProtocolVersion(name: ProtocolName, by: number): void {
+export async function shiftProtocolVersion(name: ProtocolName, by: number): Promise<void> {
   const outline = protocolNamed(name);
   const { version } = outline;
-  Object.assign(outline, { version: version + by });
-  onTestFinished(() => void Object.assign(outline, { version }));
+  // The protocol copies its outline as it loads. If it loaded later, it would keep the shift after the test.
+  for (const one of [outline, await loadProtocol(outline)]) {
+    Object.assign(one, { version: version + by });
+    onTestFinished(() => void Object.assign(one, { version }));
+  }
 }
 
 /** Gives a protocol a core that differs from its first step on, until the test ends. Its messages get another field. */

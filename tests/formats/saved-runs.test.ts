@@ -106,7 +106,7 @@ test.each(oldRuns)(
     const seats = atTheEnd.seats.map(({ name, condition }) => ({ name, condition }));
     const unrecorded = { store: {}, ...atTheEnd, seats };
 
-    for (const name of protocols) shiftProtocolVersion(name, 1);
+    for (const name of protocols) await shiftProtocolVersion(name, 1);
     const today = await open(path);
     const story = storyOf(today.run);
     expect(today.replayed.incarnations.map(({ steps }) => steps)).toEqual(
@@ -157,7 +157,7 @@ test.each(runs.filter((path) => !oldRuns.includes(path)))(
     expect(today.moments.some(({ picture }) => picture.header.partition)).toBe(hadPartition);
     expect(today.events.map(({ text }) => text).join()).not.toMatch(/cannot (?!take a command)/);
 
-    shiftProtocolVersion(atTheEnd.protocol, 1);
+    await shiftProtocolVersion(atTheEnd.protocol, 1);
     await changeCore(atTheEnd.protocol);
     expect(JSON.stringify((await play()).moments)).toBe(JSON.stringify(today.moments));
   },
@@ -205,6 +205,14 @@ test('a run of a slow room says what was slow', async () => {
   expect(headlineOf(present(moments.at(-1)).picture).reason).toMatch(
     /The network needs up to 2\.\d s for a round trip/,
   );
+});
+
+test('a seat whose last report is older than the chronicle is silent from the start', async () => {
+  const run = await playSavedRun(await readRun('silent-seat/raft.run.gz'), null, () => undefined);
+  const cleos = run.moments
+    .flatMap(({ picture }) => picture.seats)
+    .filter(({ name, summary }) => name === 'Cleo' && summary);
+  expect(new Set(cleos.map(({ stale }) => stale))).toEqual(new Set([true]));
 });
 
 test('a message is drawn as lost if its receiver’s recording goes on without it', async () => {

@@ -99,7 +99,7 @@ describe.each([
 ])('under %s version of the protocol', (_which, shift) => {
   test('a lesson under Raft goes on with its store and its answers', () =>
     anHourLater(async (room) => {
-      shiftProtocolVersion('raft', shift);
+      await shiftProtocolVersion('raft', shift);
       const path = '0.6.0/raft-seats.json';
       const { store, answers } = expectedOf<ExpectedRoom>(path);
       const ana = await expectSeat(room, path, 0);
@@ -119,7 +119,7 @@ describe.each([
 
   test('PBFT commits the slot for which two had voted, and the next cluster takes the store', () =>
     anHourLater(async (room) => {
-      shiftProtocolVersion('pbft', shift);
+      await shiftProtocolVersion('pbft', shift);
       const path = '0.6.0/pbft-seats.json';
       const { store, convictions } = expectedOf<ExpectedRoom>(path);
       await expectSeat(room, path, 0);
@@ -138,7 +138,7 @@ describe.each([
 
   test('HotStuff commits again once a quorum is back', () =>
     anHourLater(async (room) => {
-      shiftProtocolVersion('hotstuff', shift);
+      await shiftProtocolVersion('hotstuff', shift);
       const path = '0.6.0/hotstuff-seats.json';
       const { store } = expectedOf<ExpectedRoom>(path);
       await expectSeat(room, path, 0);

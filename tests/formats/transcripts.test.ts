@@ -35,19 +35,19 @@ function check(lines: readonly string[]) {
 
 test.each(fixturePaths.filter((path) => path.endsWith('.ndjson')))(
   '%s shows all that it holds, also under a later version of its protocol',
-  (path) => {
+  async (path) => {
     const lines = linesOf(path);
     const { genesis } = JSON.parse(present(lines[0])) as { genesis: { protocol: ProtocolName } };
-    shiftProtocolVersion(genesis.protocol, 1);
+    await shiftProtocolVersion(genesis.protocol, 1);
     const { story, ...expected } = expectedOf<{ story: string }>(path);
     expect(check(lines), story).toEqual({ ...expected, unjudged: 0, accusations: [] });
   },
 );
 
-test('under an earlier version of its protocol, a transcript’s signatures are checked, and nothing is judged', () => {
+test('under an earlier version of its protocol, a transcript’s signatures are checked, and nothing is judged', async () => {
   const lines = linesOf('0.6.0/pbft-fork.ndjson');
   const { genesis } = JSON.parse(present(lines[0])) as { genesis: { protocolVersion: number } };
-  shiftProtocolVersion('pbft', genesis.protocolVersion - 1 - protocolNamed('pbft').version);
+  await shiftProtocolVersion('pbft', genesis.protocolVersion - 1 - protocolNamed('pbft').version);
   const forged = present(lines[1]).replace('"view":', '"view":1');
   expect(check([...lines, forged])).toEqual({
     statements: 7,
@@ -114,11 +114,11 @@ describe('statements with other fields than today’s', () => {
     });
   });
 
-  test('are invalid if a field has another type, unless their version is an earlier one', () => {
+  test('are invalid if a field has another type, unless their version is an earlier one', async () => {
     const { parts } = doubleVoteWith((body) => ({ ...body, n: 'one' }));
     const lines = buildTranscript({ statements: parts });
     expect(check(lines)).toMatchObject({ problems: 2, unjudged: 0, convictions: [] });
-    shiftProtocolVersion('pbft', 1);
+    await shiftProtocolVersion('pbft', 1);
     expect(check(lines)).toMatchObject({ problems: 0, unjudged: 2, convictions: [] });
   });
 
@@ -128,10 +128,10 @@ describe('statements with other fields than today’s', () => {
     expect(check(buildTranscript({ statements }))).toMatchObject({ statements: 0, problems: 1 });
   });
 
-  test('convict in today’s words if an earlier version had other words', () => {
+  test('convict in today’s words if an earlier version had other words', async () => {
     const lines = buildTranscript({ evidence: [doubleVoteWith((body) => body).evidence] });
     expect(check(lines)).toMatchObject({ problems: 1, convictions: [] });
-    shiftProtocolVersion('pbft', 1);
+    await shiftProtocolVersion('pbft', 1);
     expect(check(lines)).toMatchObject({ problems: 0, convictions: ['E2: Dan'], accusations: [] });
   });
 });

@@ -47,8 +47,8 @@ test('a proof that lacks a field of today’s rules convicts nobody, and one not
   expect(verify([claim, claim])).toMatchObject(unjudged);
 });
 
-test('a proof of a newer version of the protocol is not judged', () => {
-  shiftProtocolVersion('pbft', -1);
+test('a proof of a newer version of the protocol is not judged', async () => {
+  await shiftProtocolVersion('pbft', -1);
   expect(verify([doubleVote()])).toMatchObject(unjudged);
 });
 
@@ -63,7 +63,7 @@ test('[T4] false proofs count only against the recording that has them', () => {
   expect(verify([...flood, doubleVote()])).toMatchObject([{ type: 'convicted' }]);
 });
 
-test('a fork of 0.6.0 names its liars under a later version, and a forged one proves nothing', () => {
+test('a fork of 0.6.0 names its liars under a later version, and a forged one proves nothing', async () => {
   type Line = { genesis?: Genesis; replica: MemberId; votes?: Signed[]; statement?: Signed };
   const texts = readFixture('0.6.0/pbft-fork.ndjson').toString().trimEnd().split('\n');
   const lines = texts.map((text) => JSON.parse(text) as Line);
@@ -80,7 +80,7 @@ test('a fork of 0.6.0 names its liars under a later version, and a forged one pr
       }),
     );
   const forge = (vote: Signed): Signed => ({ ...vote, signature: '0'.repeat(128) });
-  shiftProtocolVersion('pbft', 1);
+  await shiftProtocolVersion('pbft', 1);
   expect(
     verify(
       forksWith((votes) => votes.map(forge)),

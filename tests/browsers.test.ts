@@ -1,5 +1,6 @@
 /** The oldest browsers have all that the page needs, and the check at its start refuses exactly the older ones. */
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { parse } from 'acorn';
 import { describe, expect, test } from 'vitest';
 import { listFilesUnder } from '#cli/setup/files.mjs';
@@ -20,25 +21,8 @@ import {
   cssFeaturesIn,
   type BrowserFeature,
 } from './setup/browser-compatibility.ts';
-import { readSources, parseSource } from './setup/parsed-sources.ts';
-
-/** The code asks before it uses these classes and members, and works without them. */
-const optionalBuiltIns = [
-  'BroadcastChannel',
-  'Clipboard',
-  'HTMLElement.prototype.showPopover',
-  'HTMLVideoElement.prototype.playsInline',
-  'IDBFactory.prototype.databases',
-  'Intl.Segmenter',
-  'LockManager',
-  'Navigator.prototype.vibrate',
-  'RTCDtlsTransport.prototype.iceTransport',
-  'StorageManager.prototype.estimate',
-  'StorageManager.prototype.persist',
-  'StorageManager.prototype.persisted',
-  'WakeLock',
-  'WakeLockSentinel',
-];
+import { optionalBuiltIns } from './setup/optional-built-ins.ts';
+import { readSources, parseSource, type ParsedSource } from './setup/parsed-sources.ts';
 
 /** The build rewrites these, or adds a prefix. */
 const rewrittenStyles = [
@@ -64,9 +48,27 @@ const isTooNew = (feature: BrowserFeature): boolean =>
     (browser) => firstSupportedVersion(feature, browser) > oldestBrowsers[browser],
   );
 
-/** Whether `list` has the feature, or its whole class. */
-const isIn = (list: readonly string[], { name }: BrowserFeature): boolean =>
-  list.some((entry) => entry === name || name.startsWith(`${entry.replace('Intl.', '')}.`));
+/** Whether `entry` names the feature, or its whole class. */
+const covers = (entry: string, { name }: BrowserFeature): boolean =>
+  entry === name || name.startsWith(`${entry.replace('Intl.', '')}.`);
+
+/** For each new built-in that the check does not require, the names of the files that use it. */
+function unrequiredBuiltInsIn(sources: readonly ParsedSource[]): Record<string, string[]> {
+  const isRequired = (use: BrowserFeature): boolean =>
+    requiredBrowserFunctions.some((entry) => covers(entry, use));
+  const uses = builtInUsesIn(sources).filter(
+    (use) =>
+      isTooNew(use) || (use.isFunction && isFeatureAddedSince(use, 2020) && !isRequired(use)),
+  );
+  const entries = Object.keys(optionalBuiltIns);
+  const groups = Map.groupBy(uses, (use) => entries.find((one) => covers(one, use)) ?? use.name);
+  return Object.fromEntries(
+    [...groups].map(([name, own]) => [
+      name,
+      [...new Set(own.map(({ path }) => basename(path)))].sort(),
+    ]),
+  );
+}
 
 const namesOf = (features: readonly BrowserFeature[]): string[] =>
   [...new Set(features.map(({ name }) => name))].sort();
@@ -128,23 +130,25 @@ describe('built-ins', () => {
     ]);
   });
 
+  test('each file that uses one is found, also if the use is in its markup', () => {
+    const sources = [
+      parseSource('src/a.ts', 'document.body.showPopover?.(); new Intl.Segmenter();'),
+      parseSource('src/B.svelte', '<p onclick={() => document.body.showPopover()}></p>'),
+    ];
+    expect(unrequiredBuiltInsIn(sources)).toEqual({
+      'HTMLElement.prototype.showPopover': ['B.svelte', 'a.ts'],
+      'Intl.Segmenter': ['a.ts'],
+    });
+  });
+
   if (isFullSize) {
-    test('each newer one is optional, or the check requires it', () => {
+    test('the check requires each newer one, unless every file that uses it works without it', () => {
       const inBrowser = readSources().filter(
         ({ path }) =>
           /^(src\/(?!cli\/)|protocols\/|signaling\/rules\/)/.test(path) &&
           !/(vite-plugin\.ts|-node\.ts|\.mjs)$/.test(path),
       );
-      const unchecked = builtInUsesIn(inBrowser)
-        .filter((use) => !isIn(optionalBuiltIns, use))
-        .filter(
-          (use) =>
-            isTooNew(use) ||
-            (use.isFunction &&
-              isFeatureAddedSince(use, 2020) &&
-              !isIn(requiredBrowserFunctions, use)),
-        );
-      expect([...new Set(unchecked.map(({ name, path }) => `${name} in ${path}`))]).toEqual([]);
+      expect(unrequiredBuiltInsIn(inBrowser)).toEqual(optionalBuiltIns);
     });
   }
 });

@@ -63,12 +63,18 @@ export function parseName(typed: string): string | null {
   return name.success ? name.output : null;
 }
 
-/** Splits a name into what readers see as letters: a joined emoji or an accented vowel is one. */
-export function graphemesOf(name: string): string[] {
-  // Firefox has `Intl.Segmenter` only since version 125.
-  if (!('Segmenter' in Intl)) return [...name];
-  return Array.from(new Intl.Segmenter().segment(name), ({ segment }) => segment);
-}
+/**
+ * A grapheme cluster (UAX #29): a flag, a Korean syllable or any other character, with all that attaches to it. That is
+ * a consonant after a virama of the scripts that form conjuncts, an emoji after a joiner, and marks.
+ */
+const grapheme =
+  /(?:\p{RI}{2}|[\u1100-\u115f]+[\u1160-\u11ff]+|.)(?:(?<=[\u094d\u09cd\u0acd\u0b4d\u0c4d\u0d4d\u1039\u17d2]\u200d?)\p{Lo}|(?<=\u200d)\p{Extended_Pictographic}|[\p{Grapheme_Extend}\p{Mc}\p{Emoji_Modifier}\u0e33\u0eb3]|\u200d)*/gsu;
+
+/**
+ * Splits a text into what readers see as letters: a joined emoji or an accented vowel is one. `Intl.Segmenter` would
+ * differ between the members' browsers, and Firefox has it only since version 125.
+ */
+export const graphemesOf = (text: string): string[] => text.match(grapheme) ?? [];
 
 /**
  * Letters that look alike in common fonts, from the table of Unicode's UTS #39: Cyrillic, Greek and Armenian letters

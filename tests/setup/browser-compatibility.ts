@@ -1,6 +1,7 @@
 /** Finds the browser's features that code and styles use, and asks MDN's data since when browsers have them. */
 import { createRequire } from 'node:module';
 import type { CompatData, CompatStatement, Identifier } from '@mdn/browser-compat-data/types';
+import { parse } from 'svelte/compiler';
 import ts from 'typescript';
 import { projectRoot } from '#cli/setup/files.mjs';
 import { syntaxNodesOf, type ParsedSource } from './parsed-sources.ts';
@@ -52,6 +53,21 @@ export function builtInFeatures(name: string): BrowserFeature[] {
   return featureIf(name, asStatic ?? owner?.[member] ?? inherited);
 }
 
+/** The outermost expressions under `node`, which is a part of the syntax tree of the component `text`. */
+function expressionsUnder(node: unknown, text: string): string[] {
+  if (typeof node !== 'object' || node === null) return [];
+  const { type, start, end } = node as { type?: string; start?: number; end?: number };
+  if (type?.endsWith('Expression')) return [text.slice(start, end)];
+  return Object.values(node).flatMap((child) => expressionsUnder(child, text));
+}
+
+/** A component's code includes the expressions in its markup. The variables of its blocks have no type there. */
+function codeOf({ path, text, tree }: ParsedSource): string {
+  if (!path.endsWith('.svelte')) return text;
+  const expressions = expressionsUnder(parse(text, { modern: true }).fragment, text);
+  return [tree.text, ...expressions.map((expression) => `(${expression})`)].join(';\n');
+}
+
 /** A program of `sources` and their imports. It knows the newest built-ins, and none of Node's. */
 function programOf(sources: readonly ParsedSource[]): ts.Program {
   const options: ts.CompilerOptions = {
@@ -59,7 +75,7 @@ function programOf(sources: readonly ParsedSource[]): ts.Program {
     types: ['svelte'],
     module: ts.ModuleKind.Preserve,
   };
-  const trees = new Map(sources.map(({ path, tree }) => [programPath(path), tree.text]));
+  const trees = new Map(sources.map((source) => [programPath(source.path), codeOf(source)]));
   const host = ts.createCompilerHost(options, true);
   host.readFile = (path) => trees.get(path) ?? ts.sys.readFile(path);
   return ts.createProgram([...trees.keys()], options, host);

@@ -85,6 +85,29 @@ describe('two names that look the same', () => {
   });
 });
 
+test.each([
+  '👨‍👩‍👧‍👦1️⃣🏳️‍🌈🇩🇪🇫🇷🏴󠁧󠁢󠁳󠁣󠁴󠁿',
+  'Nguyễn 한국'.normalize('NFD'),
+  '한국 山田',
+  'علی\u200cرضا مُحَمَّد',
+  'श्रीमती लक्ष्मीबाई क्\u200dष क्\u200cष',
+  'লক্ষ্মী లక్ష్మి ലക്ഷ്മി லக்ஷ்மி ශ්\u200dරී',
+  'น้ำผึ้ง ស្រី မြွှေ့',
+  'a\u200db\nc',
+])('the letters of %s are those of Unicode', (text) => {
+  const segments = [...new Intl.Segmenter().segment(text)];
+  expect(graphemesOf(text)).toEqual(segments.map(({ segment }) => segment));
+});
+
+test('splitting a text into letters loses nothing', async () => {
+  const texts = fc.string({ unit: 'binary' });
+  await fc.assert(
+    fc.property(texts, (text) => {
+      expect(graphemesOf(text).join('')).toBe(text);
+    }),
+  );
+});
+
 test('a letter is what readers see as one', () => {
   expect(graphemesOf('👩🏽‍🚀é')).toEqual(['👩🏽‍🚀', 'é']);
 });

@@ -1,4 +1,5 @@
 /** Fits the words of faces into their circles. */
+import { graphemesOf } from '#signaling/rules/names.ts';
 import { textWidthOf } from '#ui/base/kit/text/text-width.ts';
 
 /** The smallest radius, in em, at which a sample word fits into the circle. Smaller circles have only the colour. */
@@ -7,14 +8,12 @@ export const wordRadiusMin = 1.5;
 /** How many em of the smallest text fit into a circle, for each em of its radius. */
 const widthPerRadius = 2.2;
 
-const segmenter = new Intl.Segmenter();
-
 function cutToWidth(text: string, width: number): string {
   if (textWidthOf(text) <= width) return text;
   let cut = '';
-  for (const { segment } of segmenter.segment(text)) {
-    if (cut !== '' && textWidthOf(`${cut}${segment}…`) > width) break;
-    cut += segment;
+  for (const letter of graphemesOf(text)) {
+    if (cut !== '' && textWidthOf(`${cut}${letter}…`) > width) break;
+    cut += letter;
   }
   return `${cut}…`;
 }

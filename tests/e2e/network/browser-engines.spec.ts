@@ -88,6 +88,38 @@ async function pressButton(page: BrowserEnginePage, label: string): Promise<void
   await page.type('\n');
 }
 
+/** Runs in the page. Presses the first button or choice that starts with `label`, in the open sheet if there is one. */
+function clickOn(label: string): boolean {
+  const root = document.querySelector('dialog[open]') ?? document;
+  const found = [...root.querySelectorAll<HTMLElement>('button, label')].find(
+    (one) => one.getClientRects().length > 0 && one.textContent.trim().startsWith(label),
+  );
+  found?.click();
+  return found !== undefined;
+}
+
+/** Runs in the page. The lines of text in the preview of *Save the picture*. */
+function linesOfPicture(): string[] {
+  const url = document.querySelector<HTMLImageElement>('dialog[open] img')?.src ?? '';
+  const markup = decodeURIComponent(url.slice(url.indexOf(',') + 1));
+  const svg = new DOMParser().parseFromString(markup, 'image/svg+xml');
+  return [...svg.querySelectorAll('text')].map(({ textContent }) => textContent);
+}
+
+test('in WebKit, a word that breaks at a hyphen stays on two lines of a saved picture', async ({
+  server,
+  atEnd,
+}) => {
+  test.skip(missingWebKitPackages !== '', `needs ${missingWebKitPackages}`);
+  const page = await WebKitSession.open(`${server.url}/#/scenarios/pbft/view-change`);
+  atEnd(() => page.close());
+  for (const label of ['Menu', 'Save the picture', 'Messages'])
+    await expect.poll(() => page.evaluate(clickOn, label), { message: label }).toBe(true);
+  const lines = async () => (await page.evaluate(linesOfPicture)).join('\n');
+  await expect.poll(lines).toContain('begins view');
+  expect(await lines()).toContain('re-\nproposes');
+});
+
 const engines = {
   Firefox: { lacks: missingPackages(['firefox']), open: openFirefox },
   WebKit: { lacks: missingWebKitPackages, open: (url: string) => WebKitSession.open(url) },

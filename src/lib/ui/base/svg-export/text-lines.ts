@@ -2,6 +2,7 @@
  * Turns HTML text into lines of SVG text, where the browser has laid it out. A line is one element, also across several
  * nodes, so that its words cannot overlap in a wider font.
  */
+import { graphemesOf } from '#signaling/rules/names.ts';
 import {
   escapeXml,
   fontOf,
@@ -16,9 +17,6 @@ import {
 const ascentShare = 0.81;
 /** Lengths that differ by less than this count as equal, in px. */
 const tolerancePx = 1.5;
-
-/** A character with its marks, or a joined emoji. `Intl.Segmenter` is too new for the browsers that we support. */
-const character = /.(?:\p{M}|\p{Emoji_Modifier}|\u200d.)*/gu;
 
 /** Whether the text runs upwards, as a name does above a narrow column. We have no other vertical text. */
 const isUpright = ({ writingMode }: CSSStyleDeclaration): boolean =>
@@ -67,7 +65,7 @@ export class TextLine {
   cutOff(): void {
     const last = this.#spans.at(-1);
     if (!last || last.text.endsWith('…')) return;
-    const characters = last.text.match(character) ?? [];
+    const characters = graphemesOf(last.text);
     last.text = `${characters.slice(0, Math.max(1, characters.length - 2)).join('')}…`;
   }
 
@@ -143,15 +141,22 @@ export function linesOf(node: Text, context: TextContext, last: TextLine | undef
 
 function piecesOf(node: Text, isWhole: (box: DOMRect) => boolean): Piece[] {
   const range = new Range();
-  const pieceAt = (text: string, start: number): Piece => {
+  const boxesOf = (start: number, end: number): DOMRect[] => {
     range.setStart(node, start);
-    range.setEnd(node, start + text.length);
-    return { text, box: range.getBoundingClientRect() };
+    range.setEnd(node, end);
+    return [...range.getClientRects()];
   };
   return [...node.data.matchAll(/\S+/g)].flatMap(({ 0: word, index }) => {
-    const whole = pieceAt(word, index);
-    if (range.getClientRects().length === 1 && isWhole(whole.box)) return whole;
-    return [...word.matchAll(character)].map((one) => pieceAt(one[0], index + one.index));
+    const [whole, second] = boxesOf(index, index + word.length);
+    if (whole && !second && isWhole(whole)) return { text: word, box: whole };
+    let end = index;
+    return graphemesOf(word).flatMap((text) => {
+      end += text.length;
+      // Next to a line break, WebKit gives a character a second, empty box on the other line.
+      const boxes = boxesOf(end - text.length, end);
+      const box = boxes.findLast(({ width, height }) => width * height > 0) ?? boxes.at(-1);
+      return box ? { text, box } : [];
+    });
   });
 }
 

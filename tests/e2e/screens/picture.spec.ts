@@ -58,6 +58,40 @@ test(
   },
 );
 
+/** Runs in the page. Like a browser that resists fingerprinting, it changes the pixels that a canvas encodes. */
+function guardCanvas(guard: 'noise' | 'blank' | 'lowest bits'): void {
+  const { toBlob } = HTMLCanvasElement.prototype;
+  HTMLCanvasElement.prototype.toBlob = function (callback) {
+    const context = this.getContext('2d') as CanvasRenderingContext2D;
+    const image = context.getImageData(0, 0, this.width, this.height);
+    const change = (value: number, i: number): number =>
+      ({ noise: (i * 97) % 256, blank: 255, 'lowest bits': value ^ (i % 3) })[guard];
+    image.data.set(image.data.map(change));
+    context.putImageData(image, 0, 0);
+    toBlob.call(this, callback);
+  };
+}
+
+test('a browser that guards its canvas is sent to the SVG, unless its PNG looks right', async ({
+  page,
+}) => {
+  const names: string[] = [];
+  page.on('download', (file) => names.push(file.suggestedFilename()));
+  for (const guard of ['noise', 'blank', 'lowest bits'] as const) {
+    await loadFresh(page, '/#/scenarios/raft/figure-8');
+    await page.evaluate(guardCanvas, guard);
+    const sheet = await openPictureSheet(page);
+    if (guard === 'lowest bits') await savePicture(page, 'PNG');
+    else {
+      await press(buttonNamed(page, 'Save as PNG'));
+      await expect(sheet.getByRole('alert')).toContainText(/guards its canvas.*Save it as SVG/);
+      await saveSvg(page);
+    }
+    await expect(sheet.getByRole('alert')).toHaveCount(0);
+  }
+  expect(names.map((name) => name.slice(-3))).toEqual(['svg', 'svg', 'png']);
+});
+
 test('a scenario that has not begun offers the picture of its outcome', async ({ page }) => {
   await page.goto('/#/scenarios/hotstuff/three-chain');
   await expect(page.getByRole('tab', { name: 'Log', selected: true })).toBeVisible();

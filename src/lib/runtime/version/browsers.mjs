@@ -58,6 +58,7 @@ export const requiredBrowserFunctions = [
   'String.prototype.replaceAll',
   'String.prototype.toWellFormed',
   'TextEncoder.prototype.encodeInto',
+  'createImageBitmap',
   'reportError',
   'structuredClone',
 ];

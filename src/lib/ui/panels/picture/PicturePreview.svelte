@@ -23,6 +23,9 @@
   }
   const { caption, width, layoutKey, loading, fileName, children, options }: Props = $props();
 
+  const guardedCanvasText =
+    'This browser guards its canvas against fingerprinting, so a PNG would not show the picture. Save it as SVG, or allow this site to read canvas data.';
+
   let page = $state<PicturePage>();
   let preview = $state.raw<SvgFile | null>(null);
   let isDrawing = $state(false);
@@ -55,7 +58,9 @@
       const file = await capture();
       if (!file) return;
       const svg = new Blob([file.markup], { type: 'image/svg+xml' });
-      downloadFile(format === 'svg' ? svg : await svgToPng(file), `${fileName}.${format}`);
+      const blob = format === 'svg' ? svg : await svgToPng(file);
+      if (blob) downloadFile(blob, `${fileName}.${format}`);
+      else problem = guardedCanvasText;
     } catch {
       problem = `This browser could not make the ${format.toUpperCase()}. Try the other format, or fewer rows.`;
     }

@@ -1,4 +1,4 @@
-/** Checks a screen with the default rules of axe, except one. */
+/** Checks a screen with the default rules of axe. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from '@playwright/test';
@@ -8,9 +8,6 @@ import type Axe from 'axe-core';
 declare const axe: typeof Axe;
 
 const program = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
-
-/** Our replicas and buttons with symbols do not meet this rule: their names describe them instead of repeating their text. */
-const rules = { 'label-content-name-mismatch': { enabled: false } };
 
 /** Runs in the page. Resolves to one line for each element that breaks a rule. */
 async function findings(options: Axe.RunOptions): Promise<string[]> {
@@ -32,6 +29,6 @@ export async function expectAccessible(page: Page): Promise<void> {
   await page.emulateMedia({ colorScheme: 'dark' });
   const dark = await page.evaluate(findings, { runOnly: ['color-contrast', 'link-in-text-block'] });
   await page.emulateMedia({ colorScheme: 'light' });
-  const light = await page.evaluate(findings, { rules });
+  const light = await page.evaluate(findings, {});
   expect.soft({ dark, light }).toEqual({ dark: [], light: [] });
 }

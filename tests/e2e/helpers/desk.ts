@@ -48,6 +48,6 @@ export async function giveVersion(
   const prefix = `The ${version} to `;
   for (const box of await openMessageOn(page).getByRole('checkbox', { name: prefix }).all()) {
     const label = await box.getAttribute('aria-label');
-    await box.setChecked(names.some((name) => label?.includes(name)));
+    await box.setChecked(names.some((name) => label?.startsWith(prefix + name)));
   }
 }

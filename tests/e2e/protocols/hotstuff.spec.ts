@@ -39,7 +39,7 @@ test('[C5] [C6] the blocks of the tree are reached by keyboard, and fit a phone'
 
   await blocks.getByRole('button').last().focus();
   await page.keyboard.press('Home');
-  await expect(blocks.getByRole('button', { name: /^b1, / })).toBeFocused();
+  await expect(blocks.getByRole('button', { name: /^view 1 Ben b1 / })).toBeFocused();
   await expect(tree).toContainText(/by Ben, on genesis: put colour = teal\. QC 3 of 4: /);
   await page.keyboard.press('ArrowDown');
   await expect(tree).toContainText(/by Eva, on the block of view 1: empty block\./);

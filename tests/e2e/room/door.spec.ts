@@ -54,7 +54,7 @@ test(
     await press(buttonNamed(ana, 'People, 1 waiting'));
     await expect(ana.getByText(number ?? 'no number')).toBeVisible();
     await expectAccessible(ana);
-    await press(buttonNamed(ana, 'Let Ben in'));
+    await press(buttonNamed(ana, 'Let in: Ben'));
     await expect(ben.getByText('The cluster began without you')).toBeVisible();
 
     await chooseEntry(ana, 'Locked');

@@ -92,7 +92,7 @@ test(
     await watchRoom(page);
     // On a busy machine, a change of view may have come before the crash.
     const later = async (): Promise<string> => {
-      await press(page.getByRole('button', { name: 'Later important event' }));
+      await press(page.getByRole('button', { name: 'Jump: Later important event' }));
       return (await ringNodes(page)).find(({ name }) => name === 'Ben')?.standing ?? '';
     };
     await expect.poll(later).toBe('crashed');

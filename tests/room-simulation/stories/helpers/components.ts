@@ -7,7 +7,7 @@ import ExplainedStub from '../../../ui/base/kit/ExplainedStub.svelte';
 import type { Person } from '../../person.ts';
 import { viewOf } from './screen.ts';
 
-/** The text of a component. The label of an element stands before its text, in brackets. */
+/** The text of a component. The label of an element, or else a button's tooltip, stands before its text, in brackets. */
 export function renderToText<Props extends object>(
   component: Component<Props>,
   props: Props,
@@ -15,6 +15,7 @@ export function renderToText<Props extends object>(
   return render(component as Component<object>, { props })
     .body.replace(/<!--.*?-->/g, '')
     .replace(/<[^>]*aria-label="([^"]*)"[^>]*>/g, ' [$1] ')
+    .replace(/<button[^>]* title="([^"]*)"[^>]*>/g, ' [$1] ')
     .replace(/<\/?(span|strong|bdi|b|i)\b[^>]*>/g, '')
     .replace(/<[^>]*>/g, ' ')
     .replace(/\s+/g, ' ');

@@ -22,6 +22,7 @@
     readonly onToggle: (machine: number) => void;
   }
   const { view, clock, onToggle }: Props = $props();
+  const id = $props.id();
   const { seats, quorum } = $derived(view);
   const { screen } = getRoomProtocol();
 
@@ -60,6 +61,7 @@
       {const { x, y, label, crown } = $derived(placeOf.get(seat.id) as RingPlace)}
       {const look = $derived(ring.lookOf(seat.id))}
       <button
+        id="{id}-{i}"
         type="button"
         style:left="{x}px"
         style:top="{y}px"
@@ -67,9 +69,11 @@
           seat,
           screen.terms,
         )})"
+        aria-labelledby="{id}-{i} {id}-{i}-sign"
         onclick={() => toggle(seat)}
       >
         <RingNode
+          id="{id}-{i}-sign"
           {seat}
           context={{ ...look, initials: label ? undefined : ring.initials[i] }}
           {quorum}

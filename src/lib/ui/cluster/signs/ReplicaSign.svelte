@@ -13,6 +13,8 @@
    * (proportions.ts). No text is smaller than `--text-min`. It is hidden from screen readers.
    */
   interface Props extends ReplicaLook {
+    /** Lets a button add the sign's words to its name, so that voice control finds it by them. */
+    readonly id?: string | undefined;
     /** The radius of the replica's circle, as a CSS length. Children can read it as `--r`. */
     readonly radius: string;
     /** The crown's position, in px from the replica's centre. By default, the crown is on top of the replica. */
@@ -20,7 +22,7 @@
     /** Content for the inside of the circle, below `text`. */
     readonly children?: Snippet | undefined;
   }
-  const { radius, crownAt, children, ...look }: Props = $props();
+  const { id, radius, crownAt, children, ...look }: Props = $props();
   const {
     fill,
     role,
@@ -45,6 +47,7 @@
 </script>
 
 <span
+  {id}
   class={['sign', role, state, liar, { faded: isFaded, forked: isForked, written: isWord }]}
   aria-hidden="true"
   style:--r={radius}

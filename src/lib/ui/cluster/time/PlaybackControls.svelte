@@ -14,15 +14,16 @@
   {const icons = $derived(
     stops === 'events' ? (['earlier', 'later'] as const) : (['first', 'last'] as const),
   )}
+  {const word = $derived(stops === 'events' ? 'Step' : 'Jump')}
   <button
     class="tool"
     type="button"
-    aria-label={title}
+    aria-label="{word}: {title}"
     title="{title} ({keys})"
     disabled={!past && by > 0}
     onclick={() => (stops === 'events' ? timeTravel.stepEvent(by) : timeTravel.stepMilestone(by))}
   >
-    <Icon name={icons[by > 0 ? 1 : 0]} /><Text value={stops === 'events' ? 'Step' : 'Jump'} />
+    <Icon name={icons[by > 0 ? 1 : 0]} /><Text value={word} />
   </button>
 {/snippet}
 

@@ -133,7 +133,7 @@
             >
               <Text value={timerActionText(terms, name)} />
               <span id="{listId}-{i}" class="number soft">
-                <Text value="in {formatLatency(leftTicks)}" />
+                <Text value="(in {formatLatency(leftTicks)})" />
               </span>
             </button>
           {/each}
@@ -143,7 +143,7 @@
               aria-label="Let it expire: Send commands again"
               onclick={() => onAct({ type: 'retry' })}
             >
-              Send commands again <span class="soft">client</span>
+              Send commands again <span class="soft">(client)</span>
             </button>
           {/if}
         </div>

@@ -15,6 +15,7 @@
   const label = $derived(
     [
       'People',
+      people?.waiting && people.hands && `${people.waiting + people.hands} in all`,
       people?.waiting && `${people.waiting} waiting`,
       people?.hands && `${pluralize(people.hands, 'hand')} raised`,
       people?.flooding && `${people.flooding} sent too much`,

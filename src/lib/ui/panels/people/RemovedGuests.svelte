@@ -58,7 +58,7 @@
             <button
               class="primary"
               type="button"
-              aria-label="Let number {number} back in"
+              aria-label="Let back in: number {number}"
               onclick={() => letBackIn(id)}
             >
               Let back in

@@ -54,7 +54,7 @@
       <button
         class="primary"
         type="button"
-        aria-label="Let {name} in"
+        aria-label="Let in: {name}"
         onclick={() => actions.admit([guest.id])}
       >
         Let in

@@ -17,6 +17,7 @@
     readonly orders?: Snippet<[number: number]> | undefined;
   }
   const { board, fillsParent = false, orders }: Props = $props();
+  const id = $props.id();
   const { groups, verb } = $derived(board);
   let width = $state(0);
   let height = $state(0);
@@ -39,12 +40,14 @@
   {#each groups as group (group.number)}
     <li>
       <button
+        id="{id}-{group.number}"
         type="button"
         aria-haspopup="dialog"
         aria-label={describeGroupPicture(group, verb)}
+        aria-labelledby="{id}-{group.number} {id}-{group.number}-tile"
         onclick={() => (chosen = group.number)}
       >
-        <GroupRing {group} {verb} />
+        <GroupRing id="{id}-{group.number}-tile" {group} {verb} />
       </button>
     </li>
   {/each}

@@ -11,14 +11,16 @@
    * readers skip it.
    */
   interface Props {
+    /** Lets a button add the tile's words to its name, so that voice control finds it by them. */
+    readonly id?: string;
     readonly group: GroupPicture;
     readonly verb: GroupBoard['verb'];
   }
-  const { group, verb }: Props = $props();
+  const { id, group, verb }: Props = $props();
   const names = $derived(groupSeatNames(group.seats));
 </script>
 
-<span class="tile" data-state={group.state} aria-hidden="true">
+<span {id} class="tile" data-state={group.state} aria-hidden="true">
   <span class="state row tight">
     <GroupStateSign state={group.state} />
     <span class="word"><Text value={groupStateLabel(group.state, verb)} /></span>

@@ -63,7 +63,8 @@
 
 {#if full}
   <dialog {@attach modal} aria-label="Invitation" onclose={() => (full = false)}>
-    <button type="button" aria-label="Close" onclick={() => (full = false)}>
+    <button type="button" onclick={() => (full = false)}>
+      <span class="unseen">Close</span>
       <span class="big"><QrCode text={url} label="QR code of {url}" /></span>
       <span class="code"><RoomCode {code} /></span>
       <span class="url"><JoinAddress {url} /></span>

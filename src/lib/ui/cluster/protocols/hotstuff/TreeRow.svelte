@@ -22,7 +22,7 @@
       class={['quiet', { chosen }]}
       type="button"
       tabindex={chosen ? 0 : -1}
-      aria-label={row.description}
+      title={row.description}
       onclick={() => onChoose(block.digest)}
       onfocus={() => onChoose(block.digest)}
     >

@@ -202,23 +202,26 @@
         onPress={isPressable || isMovable || onLink ? (anchor) => press(id, anchor) : undefined}
         moves={isMovable || id === dragged?.id ? movesOf(id) : undefined}
       >
-        <RingNode
-          {seat}
-          context={{
-            ...look,
-            isCutOff,
-            wording,
-            isWall,
-            hasYouTag: ring.youTag !== null,
-            initials: label ? undefined : initials,
-          }}
-          {radius}
-          {em}
-          {quorum}
-          {clock}
-          voters={seats.length}
-          crownAt={{ x: centreOf(crown).x - place.x, y: centreOf(crown).y - place.y }}
-        />
+        {#snippet sign(signId)}
+          <RingNode
+            id={signId}
+            {seat}
+            context={{
+              ...look,
+              isCutOff,
+              wording,
+              isWall,
+              hasYouTag: ring.youTag !== null,
+              initials: label ? undefined : initials,
+            }}
+            {radius}
+            {em}
+            {quorum}
+            {clock}
+            voters={seats.length}
+            crownAt={{ x: centreOf(crown).x - place.x, y: centreOf(crown).y - place.y }}
+          />
+        {/snippet}
       </RingReplica>
       {#if label && name !== null}
         {const isStill = $derived(clock.rate === 0 || seat.condition === 'frozen')}

@@ -9,6 +9,7 @@
 
   /** Draws a replica on the live ring, with its timer, votes and queued messages. It is hidden from screen readers. */
   interface Props {
+    readonly id?: string;
     readonly seat: SeatView;
     /** What its look depends on besides the seat. One object costs less in each redraw than a prop for each field. */
     readonly context: Omit<LookContext, 'screen' | 'radius'>;
@@ -21,7 +22,7 @@
     readonly clock: StageClock;
     readonly crownAt?: Point | undefined;
   }
-  const { seat, radius, em = 12, voters, quorum, clock, crownAt, context }: Props = $props();
+  const { id, seat, radius, em = 12, voters, quorum, clock, crownAt, context }: Props = $props();
 
   /** The most voters whose dots fit into the circle. With more, only the label shows the vote count. */
   const votersMax = 9;
@@ -44,6 +45,7 @@
 
 <ReplicaSign
   {...look}
+  {id}
   caption={hasVotes && !look.isWord ? undefined : look.caption}
   radius="{radius}px"
   {crownAt}

@@ -21,9 +21,11 @@
           readonly onArrow: (side: 0 | 1) => void;
         }
       | undefined;
-    readonly children: Snippet;
+    /** The sign. It takes this id, because the button's name ends with the words in it. */
+    readonly sign: Snippet<[id: string]>;
   }
-  const { place, label, isPressed, hasDock, isDragged, onPress, moves, children }: Props = $props();
+  const { place, label, isPressed, hasDock, isDragged, onPress, moves, sign }: Props = $props();
+  const id = $props.id();
 
   /** How far a pointer may move, in px, before a press counts as a drag. */
   const slack = 8;
@@ -78,6 +80,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (it has a tabindex only together with the role of a button) -->
 <div
   bind:this={element}
+  {id}
   class={['node', { pressable: onPress, movable: moves, dragged: isDragged }]}
   style:left="{place.x}px"
   style:top="{place.y}px"
@@ -85,6 +88,7 @@
   tabindex={onPress ? 0 : undefined}
   title={label}
   aria-label={label}
+  aria-labelledby={onPress && `${id} ${id}-sign`}
   aria-current={hasDock || undefined}
   aria-haspopup={onPress && 'dialog'}
   aria-expanded={onPress && isPressed}
@@ -95,7 +99,7 @@
   {onpointerup}
   onpointercancel={giveUp}
 >
-  {@render children()}
+  {@render sign(`${id}-sign`)}
 </div>
 
 <style>

@@ -36,7 +36,7 @@
   >
     <input
       type="checkbox"
-      aria-label="{titles[version]} to {name}"
+      aria-label="{titles[version]} to {name}{text === name ? '' : `: ${text}`}"
       checked={isOn}
       disabled={!label}
       onchange={({ currentTarget }) => toggle(version, some, currentTarget.checked)}

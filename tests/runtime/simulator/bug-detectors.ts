@@ -52,7 +52,7 @@ export const expectedBugDetectors: Partial<Record<ProtocolName, Readonly<Record<
       'changes-overlap': 'I15',
       'change-before-own-entry': 'I4',
       'committed-configuration-elects': 'I1',
-      'older-snapshot-taken-over': 'I10',
+      'older-snapshot-taken-over': 'I11',
       'term-lowered-by-snapshot': 'I10',
       'sends-what-is-gone': 'K12',
       'newer-term-ignored': 'K3',

@@ -2,6 +2,7 @@
 /** The command `synod`. With `ignore-scripts`, npm makes a package without building it, and no script of ours can object. */
 import { existsSync } from 'node:fs';
 
+// oxlint-disable-next-line synod/imports -- the built program belongs to no layer
 const program = new URL('../../../dist/synod.js', import.meta.url);
 
 if (existsSync(program)) {

@@ -79,7 +79,7 @@ test.each(bySuiteSize({ quick: hostileFiles.slice(-2, -1), full: hostileFiles })
 if (isFullSize) {
   test('[T9] simulate plays a script that continues a room', () => {
     const { lines } = command('simulate', json(scriptWithPast(startEvent)), '--seconds', '60');
-    expect(lines.at(-1)).toBe('1 passed, 0 failed');
+    expect(lines.slice(-2)).toEqual(['1 passed, 0 failed', expect.stringContaining('no digest')]);
   });
 
   test('[T4] a step that hangs its core spoils only its own recording', async () => {

@@ -26,7 +26,7 @@ test('it has one row for each protocol', () => {
 test.each(shipped)('the row of %s follows from its quorums and its timing model', (name) => {
   const protocol = protocolNamed(name);
   const withoutLog = protocol.instances ? 'one value' : 'nothing';
-  expect(rows.get(protocol.title)?.map((cell) => cell.split(';')[0])).toEqual([
+  expect(rows.get(protocol.title)?.map((cell) => cell.split(/[;,]/)[0])).toEqual([
     hasLog(protocol) ? 'a log' : withoutLog,
     ...(resilience[seatsForOneFault(name)] ?? []),
     protocol.timing ?? 'partially synchronous',

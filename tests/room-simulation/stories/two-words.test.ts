@@ -110,13 +110,17 @@ function playWay(protocol: ProtocolName, { split, leads }: (typeof ways)[number]
     const told = (one: Person) => (victims.includes(one) ? second : first);
     const { signed } = protocolNamed(protocol);
     const menu = harnessOf(protocol).behaviours;
-    const votesTwice = !leads && menu.some(({ tellsWords }) => tellsWords === 'voting twice');
+    const canVoteTwice = menu.some(({ tellsWords }) => tellsWords === 'voting twice');
+    const votesTwice = !leads && canVoteTwice;
     const indexBefore = coreOf(room, liar).commitIndex;
     tell(liar, victims);
 
     if (signed) await expectOnScreens(room, room.people, convictedNamesOn, [liar.name]);
+    // A leader also votes twice if it sees no sign that its second proposal came in time. That may convict it first.
+    const isProvedByVotes =
+      canVoteTwice && viewOf(liar).convictions[0].statements[0].subject.act === 'vote';
     // Two votes prove something only to the victims, who got both.
-    const arrows = arrowsFor(votesTwice ? victims : rest, victims);
+    const arrows = arrowsFor(votesTwice || isProvedByVotes ? victims : rest, victims);
     const viewers = signed ? room.people : [liar];
     if (protocol !== 'honeybadger') {
       await expectOnScreens(room, viewers, (viewer) => arrowsOn(room, viewer), arrows);

@@ -78,8 +78,16 @@ test('a client says that its clock has stopped while the device slept', () => {
 });
 
 test.each([3, 8, 64])('%i members send a tab at most 32 reports a second', (members) => {
-  expect((members * 1_000) / collectMsFor(members)).toBeLessThanOrEqual(32);
+  expect((members * 1_000) / collectMsFor(members, 0)).toBeLessThanOrEqual(32);
 });
+
+test.each([3, 8, 25])(
+  '%i members send at most 64 reports a second through the server',
+  (members) => {
+    const links = members - 1;
+    expect((members * links * 1_000) / collectMsFor(members, links)).toBeLessThanOrEqual(64);
+  },
+);
 
 test.each([
   ['an answer before its call', (one) => [{ ...one, answer: { ...one.answer, at: 9 } }]],

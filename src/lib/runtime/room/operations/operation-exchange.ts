@@ -20,9 +20,11 @@ import { OwnOperations } from './own-operations.ts';
 
 /**
  * How long changes are collected for one report, in ms. A quick operation then needs only one. The pause grows with the
- * room, so that a tab gets at most 32 reports a second from all honest members together.
+ * room, so that a tab gets at most 32 reports a second from all honest members together. It also grows with this
+ * tab's links through the server, which so relays at most 64 reports a second for the room. More would delay consensus.
  */
-export const collectMsFor = (members: number): number => Math.max(250, (members * 1_000) / 32);
+export const collectMsFor = (members: number, relayedLinks: number): number =>
+  Math.max(250, (members * 1_000) / 32, (members * relayedLinks * 1_000) / 64);
 
 /** How long to wait for one answer, and for all that one member sends, in ms. */
 const answerMsMax = 10_000;
@@ -179,9 +181,10 @@ export class OperationExchange {
   }
 
   #reportSoon(): void {
-    const { clock, members } = this.#session;
+    const { clock, members, mesh } = this.#session;
     if (this.#timer !== null || (this.#own?.revision ?? 0) === this.#reportedUpTo) return;
-    const waitMs = collectMsFor(members.present().length);
+    const relayedLinks = mesh.links().filter(({ path }) => path === 'relayed').length;
+    const waitMs = collectMsFor(members.present().length, relayedLinks);
     this.#timer = clock.setTimeout(() => this.#report({ isLast: false }), waitMs);
   }
 

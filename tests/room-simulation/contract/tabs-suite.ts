@@ -35,9 +35,10 @@ function requestLock(platform: MemberPlatform, name: string): LockRequest {
   return request;
 }
 
-async function isHeld(platform: MemberPlatform, name: string): Promise<boolean> {
-  const { held } = await present(platform.locks()).query();
-  return present(held).some((lock) => lock.name === name);
+async function countsOf(platform: MemberPlatform, name: string) {
+  const { held, pending } = await present(platform.locks()).query();
+  const count = (locks?: LockInfo[]) => present(locks).filter((lock) => lock.name === name).length;
+  return { held: count(held), pending: count(pending) };
 }
 
 export function lockSuite(test: ContractTest): void {
@@ -90,12 +91,12 @@ export function lockSuite(test: ContractTest): void {
     const unrelated = requestLock(rig.platform, 'other');
     await waitUntil(rig, () => unrelated.state === 'held');
     unrelated.release();
-    expect(await isHeld(rig.platform, 'page')).toBe(true);
+    expect(await countsOf(rig.platform, 'page')).toEqual({ held: 1, pending: 1 });
     expect(next.state).toBe('waiting');
     other.end();
     await waitUntil(rig, () => next.state === 'held');
     next.release();
-    await waitUntil(rig, async () => !(await isHeld(rig.platform, 'page')));
+    await waitUntil(rig, async () => (await countsOf(rig.platform, 'page')).held === 0);
   });
 }
 

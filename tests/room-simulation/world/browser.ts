@@ -156,8 +156,11 @@ export class SimulatedBrowser {
       });
     const query = (): Promise<LockManagerSnapshot> =>
       new Promise((resolve) => {
-        const held = () => this.#locks.filter(({ isGranted }) => isGranted);
-        page.post(hopMs, () => resolve({ held: held().map(({ name }) => ({ name })) }));
+        const listed = (granted: boolean) =>
+          this.#locks
+            .filter(({ isGranted }) => isGranted === granted)
+            .map(({ name }) => ({ name }));
+        page.post(hopMs, () => resolve({ held: listed(true), pending: listed(false) }));
       });
     return { request, query } as WebLocks;
   }

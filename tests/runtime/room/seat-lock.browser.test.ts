@@ -97,19 +97,23 @@ describe.each([
   });
 });
 
-/** Locks of a browser that takes its time; nobody else holds any. */
-const slowLocks = (ms: number): LockManager =>
-  ({
-    query: () => Promise.resolve({ held: [], pending: [] }),
-    request: (_name: string, { signal }: LockOptions, held: () => Promise<void>) =>
+/** Locks of a browser that grants each at once, but tells the page only after `ms`. */
+function slowLocks(ms: number): LockManager {
+  const held: LockInfo[] = [];
+  return {
+    query: () => Promise.resolve({ held, pending: [] }),
+    request: (name: string, { signal }: LockOptions, use: () => Promise<void>) =>
       new Promise((resolve, reject) => {
+        held.push({ name });
         signal?.addEventListener('abort', () => reject(new DOMException('late', 'AbortError')));
-        setTimeout(() => signal?.aborted || resolve(held()), ms);
+        setTimeout(() => signal?.aborted || resolve(use()), ms);
       }),
-  }) as unknown as LockManager;
+  } as unknown as LockManager;
+}
 
 test('a free lock is waited for, however busy the browser is', async () => {
-  const busy = { ...browserPagePlatform, locks: () => slowLocks(800) };
+  const locks = slowLocks(800);
+  const busy = { ...browserPagePlatform, locks: () => locks };
   const claims = [claimSeat, claimNewSeat].map((claim) => take(claim(busy, newId())));
   for (const claim of await Promise.all(claims)) claim.release();
 });

@@ -33,8 +33,6 @@ const lockMs = 500;
 /** The timeout for a lock that this page itself has released, which a busy browser may do late. */
 const ownLockMs = 5_000;
 const released = new WeakMap<PagePlatform, ReadonlySet<MemberId>>();
-/** The timeout for a lock that nobody holds. A browser with thirty busy tabs can take seconds to grant one. */
-const freeLockMs = 30_000;
 
 const lockName = (id: MemberId): string => `synod-seat-${id}`;
 const heldElsewhere = (): SeatLockOutcome => ({
@@ -46,15 +44,12 @@ const heldElsewhere = (): SeatLockOutcome => ({
 /** Takes the seat for this page until `release`, or until the page closes. */
 export async function claimSeat(platform: PagePlatform, id: MemberId): Promise<SeatLockOutcome> {
   const timeoutMs = released.get(platform)?.has(id) ? ownLockMs : lockMs;
-  const outcome = await claimByLock(platform, id, timeoutMs);
-  // On a busy machine a timeout proves little, so ask the browser whether another tab has the lock.
-  if (outcome?.ok === false && !(await isSeatHeld(platform, id))) return claimNewSeat(platform, id);
-  return outcome ?? claimByChannel(platform, id, answerMs);
+  return (await claimByLock(platform, id, timeoutMs)) ?? claimByChannel(platform, id, answerMs);
 }
 
 /** Like {@link claimSeat}, for a new key. No other tab can hold that seat, so this waits for no answers. */
 export async function claimNewSeat(platform: PagePlatform, id: MemberId): Promise<SeatLockOutcome> {
-  return (await claimByLock(platform, id, freeLockMs)) ?? claimByChannel(platform, id, 0);
+  return (await claimByLock(platform, id, lockMs)) ?? claimByChannel(platform, id, 0);
 }
 
 /** Whether any tab, this one included, holds the seat. */
@@ -79,7 +74,12 @@ export async function isSeatHeld(platform: PagePlatform, id: MemberId): Promise<
   }
 }
 
-/** Claims the seat with a Web Lock. Resolves to `null` if Web Locks are missing or not allowed. */
+/**
+ * Claims the seat with a Web Lock. Resolves to `null` if Web Locks are missing or not allowed.
+ *
+ * A browser with thirty busy tabs can take seconds to grant a free lock. So after `timeoutMs` the claim ends only if it
+ * is queued behind a holder. That the lock is held proves nothing: it may be on its way to this page.
+ */
 function claimByLock(
   platform: PagePlatform,
   id: MemberId,
@@ -90,7 +90,13 @@ function claimByLock(
   if (!locks) return Promise.resolve(null);
   return new Promise((resolve) => {
     const timeout = new AbortController();
-    const timer = clock.setTimeout(() => timeout.abort(), timeoutMs);
+    const abortIfQueued = ({ pending }: LockManagerSnapshot): void => {
+      if (pending?.some(({ name }) => name === lockName(id))) timeout.abort();
+    };
+    const timer = clock.setTimeout(
+      () => void locks.query().then(abortIfQueued, () => timeout.abort()),
+      timeoutMs,
+    );
     const held = (): Promise<void> => {
       clock.clear(timer);
       return new Promise((unlock) => {

@@ -168,7 +168,7 @@ test(
     await openPeople(wall);
     await wall.getByLabel('Find a removed guest').fill(number);
     await expectAccessible(wall);
-    await press(wall.getByRole('button', { name: /back in$/ }));
+    await press(wall.getByRole('button', { name: `Let back in: number ${number}` }));
     // Ben shows the first roll call until the host's next broadcast. An answer to that one would count for nothing.
     await expect(buttonNamed(ben, 'Raise my hand')).toBeVisible();
     await expect(field).toBeHidden();

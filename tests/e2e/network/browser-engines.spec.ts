@@ -150,6 +150,8 @@ for (const [name, { lacks, open }] of Object.entries(engines)) {
           return own?.summary?.commitIndex ?? 0;
         });
       const atConviction = await committed();
+      // Both words commit. Then the room's writes rest for 20 s, so the third commit needs a wait of its own.
+      await expect.poll(committed).toBeGreaterThan(atConviction + 1);
       await expect.poll(committed).toBeGreaterThan(atConviction + 2);
       expect(await page.evaluate(() => globalThis.synod?.screen?.view?.header.epoch)).toBe(1);
     },

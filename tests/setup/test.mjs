@@ -1,4 +1,6 @@
 /** `npm test` and `npm run test:all`. Both work on a fresh clone, and end with the line `N passed, N failed`. */
+import { join } from 'node:path';
+import { projectRoot } from '#cli/setup/files.mjs';
 import { ensureNode } from '#cli/setup/node-version.mjs';
 import { ensurePackages } from '#cli/setup/packages.mjs';
 import { exitWithError, printStatus, secondsSince } from '#cli/setup/terminal.mjs';
@@ -132,6 +134,8 @@ async function main() {
   process.env['SYNOD_TEST_SEED'] = String(options.seed);
   ensureNode();
   await ensurePackages('test');
+  // Tests start many processes. With this cache, Node strips the types of a module only once.
+  process.env['NODE_COMPILE_CACHE'] ??= join(projectRoot, 'node_modules/.cache/node');
   // This may ask a question, so it comes before the slow steps.
   const needsPrograms = options.installsAll || chosen(chromiumSteps, options).length > 0;
   const hasChromium = needsPrograms && provideChromium(options);

@@ -15,16 +15,18 @@ import { shrinkPlan } from './fuzzer/shrink.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
+const acts = bySuiteSize({ quick: 8, full: 16 });
+
 test.each(bySuiteSize({ quick: [7], full: [2, 7], release: [2, 7, 9, 11] }))(
-  'the room of seed %i comes back after 16 careless acts',
+  `the room of seed %i comes back after ${acts} careless acts`,
   async (seed) => {
     const { failure, happened } = await playFuzzSeed(seed, {
-      acts: 16,
+      acts,
       hasScript: false,
       hasGroups: false,
     });
     expect(failure).toBeNull();
-    expect(happened).toHaveLength(16);
+    expect(happened).toHaveLength(acts);
   },
 );
 

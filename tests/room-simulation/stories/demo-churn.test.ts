@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { SeededRandom } from '#runtime/simulator/random.ts';
 import { guestChangeEveryMs, guestChangesAtOnce, seatKeptMs } from '#app/tabs/seater.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize } from '../../setup/suite-size.ts';
+import { bySuiteSize, isReleaseSize } from '../../setup/suite-size.ts';
 import { testIdentity } from '../../signaling/test-identity.ts';
 import type { Person } from '../person.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
@@ -53,8 +53,8 @@ const rows = [
   ['pbft', 'all tabs'],
   ['hotstuff', 'all tabs'],
 ] as const;
-const demos = bySuiteSize({ quick: rows.slice(0, 1), full: rows.slice(0, 4), release: [...rows] });
-const rounds = bySuiteSize({ quick: [0], full: [0], release: [0, 1, 2] });
+const demos = bySuiteSize({ quick: [], full: rows.slice(0, 4), release: [...rows] });
+const rounds = isReleaseSize ? [0, 1, 2] : [0];
 const runs = rounds.flatMap((round) =>
   demos.map(([protocol, tabs], i) => ({ protocol, tabs, seed: 1 + i + round * rows.length })),
 );

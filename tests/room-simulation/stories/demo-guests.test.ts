@@ -118,9 +118,8 @@ test('the choice survives a reload, and the first tab being closed', () =>
 
 test.each([
   ['raft', 5],
-  ['pbft', 6],
-  ['hotstuff', 6],
-] as const)('under %s, one press seats a further guest, and both may vanish', (protocol, size) =>
+  ...bySuiteSize({ quick: [], full: ['pbft', 'hotstuff'] }).map((protocol) => [protocol, 6]),
+])('under %s, one press seats a further guest, and both may vanish', (protocol, size) =>
   inDemo(
     async (room, ana) => {
       addYourPhone(ana);

@@ -6,6 +6,7 @@ import { putLunch } from '#runtime/controls/sample-commands.ts';
 import { isForked, isLeading } from '#runtime/cluster/seat-view.ts';
 import { experimentsIn, suggestionOf } from '#ui/screens/room/suggestions/suggestion.ts';
 import { present } from '../../setup/present.ts';
+import { bySuiteSize } from '../../setup/suite-size.ts';
 import { pressRun, type TabFate } from '../demo.ts';
 import { startFirstLie } from '../fuzzer/first-lie-check.ts';
 import { headlineTextOn } from '../fuzzer/headline-check.ts';
@@ -96,9 +97,8 @@ describe.each([
 
   test.each([
     { opened: 0, readingMs: 0 },
-    { opened: 1, readingMs: 0 },
-    { opened: 1, readingMs: 4_000 },
     { opened: others, readingMs: 1_000 },
+    ...bySuiteSize({ quick: [], full: [0, 4_000] }).map((readingMs) => ({ opened: 1, readingMs })),
   ])(
     'the suggestions lead to both results of a lie, with $opened more tabs and $readingMs ms for each',
     ({ opened, readingMs }) =>

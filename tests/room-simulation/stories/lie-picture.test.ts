@@ -54,7 +54,7 @@ function executedByCores(room: SimulatedRoom, about: string): readonly string[] 
 }
 
 const ways = bySuiteSize({
-  quick: [[1], [0, 2]],
+  quick: [[0, 2]],
   full: [[0], [1], [2], [0, 1], [0, 2], [1, 2]],
 }).flatMap((split) => [true, false].map((leads) => ({ split, leads })));
 
@@ -146,14 +146,16 @@ describe('the picture', () => {
     },
   };
 
-  test.each(Object.keys(ends))('ends on all screens after %s', (name) =>
-    afterLieUnderPbft(async (room, [ana, , , dan]) => {
-      await room.pass(3_000);
-      await present(ends[name])(room, ana, dan);
-      await expectWithin(room, 1_500, () => drawersIn(room), []);
-      await room.pass(10_000);
-      expect(drawersIn(room)).toEqual([]);
-    }),
+  test.each(bySuiteSize({ quick: ['Stop lying', 'a cut'], full: Object.keys(ends) }))(
+    'ends on all screens after %s',
+    (name) =>
+      afterLieUnderPbft(async (room, [ana, , , dan]) => {
+        await room.pass(3_000);
+        await present(ends[name])(room, ana, dan);
+        await expectWithin(room, 1_500, () => drawersIn(room), []);
+        await room.pass(10_000);
+        expect(drawersIn(room)).toEqual([]);
+      }),
   );
 });
 

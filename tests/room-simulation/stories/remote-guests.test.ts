@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { shortWorkshop } from '#features/workshop/lessons/content/index.ts';
 import { present } from '../../setup/present.ts';
-import { bySuiteSize, isFullSize } from '../../setup/suite-size.ts';
+import { isFullSize } from '../../setup/suite-size.ts';
 import { lecturePlanOf } from '../lectures/lecture-plan.ts';
 import { playLecture } from '../lectures/lecture.ts';
 import { closingCountsOn, countsTaughtBy, SimulatedWorkshop } from '../lectures/workshop.ts';
@@ -35,28 +35,6 @@ async function start(room: SimulatedRoom): Promise<void> {
   void room.facilitatorActions.start();
   await expectOnScreens(room, room.people, epochOn, 1);
 }
-
-const students = bySuiteSize({ quick: 2, full: 12 });
-
-test(`${students} guests on the relay finish the short workshop`, { timeout: 600_000 }, () =>
-  SimulatedRoom.play(
-    1,
-    async (room) => {
-      const workshop = new SimulatedWorkshop(room);
-      await workshop.open(shortWorkshop, { students, manner: 'obey' });
-      await workshop.playToEnd();
-      const { played, surprises, predictions } = workshop;
-      expect(surprises).toEqual([]);
-      for (const person of room.people) {
-        expect(closingCountsOn(person)).toEqual([
-          ...countsTaughtBy(present(played[0]).outcomes.length),
-          `${predictions.right} of ${predictions.all} predictions came true.`,
-        ]);
-      }
-    },
-    venues.remote,
-  ),
-);
 
 test('Raft replaces its leader although a round trip takes longer than a timeout of Wi-Fi', () =>
   inLobby(
@@ -153,6 +131,26 @@ test('a far group waits for its links, and begins with all its people and a pace
   ));
 
 if (isFullSize) {
+  test('12 guests on the relay finish the short workshop', { timeout: 600_000 }, () =>
+    SimulatedRoom.play(
+      1,
+      async (room) => {
+        const workshop = new SimulatedWorkshop(room);
+        await workshop.open(shortWorkshop, { students: 12, manner: 'obey' });
+        await workshop.playToEnd();
+        const { played, surprises, predictions } = workshop;
+        expect(surprises).toEqual([]);
+        for (const person of room.people) {
+          expect(closingCountsOn(person)).toEqual([
+            ...countsTaughtBy(present(played[0]).outcomes.length),
+            `${predictions.right} of ${predictions.all} predictions came true.`,
+          ]);
+        }
+      },
+      venues.remote,
+    ),
+  );
+
   test('a question waits for far guests after the lecturer has reloaded just before it', async () => {
     const choice = { lesson: 'collect-the-votes', seed: 1, people: 3, venue: 'remote' } as const;
     const reload = { who: 'the lecturer', step: 2, phase: 'result', afterMs: 250 } as const;

@@ -68,86 +68,83 @@ function afterPizza(
   );
 }
 
-describe.each(bySuiteSize({ quick: ['raft', 'hotstuff'], full: mainProtocols }))(
-  'under %s',
-  (protocol) => {
-    test.each(bySuiteSize({ quick: [4], full: [4, 7] }))(
-      'at %i seats, 19 of 20 calm writes play phase by phase, and no drawn message is invented',
-      (seats) =>
-        afterPizza({ protocol, people: plainDevices(seats) }, async (room) => {
-          const others = seats - 1;
-          const dotCounts = {
-            raft: [others, others, others, 0],
-            pbft: [others, others * others, seats * others, 0],
-            // A replica that gets a block late does not vote for it.
-            hotstuff: phaseNames.hotstuff.map((name) =>
-              name === 'vote' ? expect.any(Number) : name === 'block' ? others : 0,
-            ),
-          }[protocol];
-          const roles = new Set<boolean>();
-          let played = 0;
-          for (let i = 0; i < 20; i++) {
-            const writer = present(i % 5 === 0 ? room.people.find(leads) : room.people[i % seats]);
-            const before = facesIn(viewOf(writer));
-            roles.add(leads(writer));
-            const write = await watchWrite(room, writer, `word${i}`);
-            expect(write.falseDots).toEqual([]);
-            // The next press comes at another moment between two heartbeats.
-            await room.pass(37 * i);
-            if (withoutRequest(write).join() !== phaseNames[protocol].join()) continue;
-            played++;
-            expect(dotCountsOf(write).slice(-dotCounts.length)).toEqual(dotCounts);
-            expect(write.playedMs).toBeGreaterThan(3_000);
-            expect(write.playedMs).toBeLessThan(playMsMax + 200);
-            expect(write.phases.map(({ picture }) => facesIn(picture))).toEqual([
-              ...write.phases.slice(1).map(() => before),
-              before.map(() => `word${i}`),
-            ]);
-          }
-          expect(played).toBeGreaterThanOrEqual(19);
-          expect(roles).toEqual(new Set([true, false]));
-        }),
-    );
-
-    test('the log strip says that the write waits until the faces change', () =>
-      afterPizza({ protocol }, async (room, [, ben]) => {
-        const { phases } = await watchWrite(room, ben, 'soup');
-        expect(phases.slice(-2).map(({ picture }) => soupCardIn(picture))).toEqual([
-          'soup waits',
-          'soup committed',
-        ]);
-        expect(phases[0]?.caption.remark).toMatch(/^Your write, in slow motion. It took .+ ms.$/);
-      }));
-
-    test('a write that is in flight at the press adds no phase', () =>
-      afterPizza({ protocol }, async (room, [ana, ben]) => {
-        const played = [];
-        for (const headStartMs of [5, 20, 40, 60]) {
-          sendLunch(ana, 'rice');
-          await room.pass(headStartMs);
-          const write = await watchWrite(room, ben, 'soup');
-          // Like one calm write in twenty, it may not play at all.
-          if (write.names.length > 0) played.push(withoutRequest(write));
+describe.each(bySuiteSize({ quick: ['hotstuff'], full: mainProtocols }))('under %s', (protocol) => {
+  test.each(bySuiteSize({ quick: [4], full: [4, 7] }))(
+    'at %i seats, 19 of 20 calm writes play phase by phase, and no drawn message is invented',
+    (seats) =>
+      afterPizza({ protocol, people: plainDevices(seats) }, async (room) => {
+        const others = seats - 1;
+        const dotCounts = {
+          raft: [others, others, others, 0],
+          pbft: [others, others * others, seats * others, 0],
+          // A replica that gets a block late does not vote for it.
+          hotstuff: phaseNames.hotstuff.map((name) =>
+            name === 'vote' ? expect.any(Number) : name === 'block' ? others : 0,
+          ),
+        }[protocol];
+        const roles = new Set<boolean>();
+        let played = 0;
+        for (let i = 0; i < 20; i++) {
+          const writer = present(i % 5 === 0 ? room.people.find(leads) : room.people[i % seats]);
+          const before = facesIn(viewOf(writer));
+          roles.add(leads(writer));
+          const write = await watchWrite(room, writer, `word${i}`);
+          expect(write.falseDots).toEqual([]);
+          // The next press comes at another moment between two heartbeats.
+          await room.pass(37 * i);
+          if (withoutRequest(write).join() !== phaseNames[protocol].join()) continue;
+          played++;
+          expect(dotCountsOf(write).slice(-dotCounts.length)).toEqual(dotCounts);
+          expect(write.playedMs).toBeGreaterThan(3_000);
+          expect(write.playedMs).toBeLessThan(playMsMax + 200);
+          expect(write.phases.map(({ picture }) => facesIn(picture))).toEqual([
+            ...write.phases.slice(1).map(() => before),
+            before.map(() => `word${i}`),
+          ]);
         }
-        expect(played.length).toBeGreaterThanOrEqual(3);
-        expect(played).toEqual(played.map(() => phaseNames[protocol]));
-      }));
+        expect(played).toBeGreaterThanOrEqual(19);
+        expect(roles).toEqual(new Set([true, false]));
+      }),
+  );
 
-    test('a false trace adds no phase, and no dot of another replica', () =>
-      afterPizza({ protocol }, async (room, [ana]) => {
-        const { seats } = viewOf(ana);
-        const liar = present(seats.findLast((seat) => !seat.mine && !isLeading(seat))).id;
-        const stop = forgeTrace(
-          liar,
-          seats.map(({ id }) => id),
-        );
-        const write = await watchWrite(room, ana, 'soup').finally(stop);
-        expect(withoutRequest(write)).toEqual(phaseNames[protocol]);
-        expect(write.falseDots.filter((dot) => !dot.startsWith(`invented: ${liar}`))).toEqual([]);
-        expect(write.playedMs).toBeLessThan(playMsMax + 200);
-      }));
-  },
-);
+  test('the log strip says that the write waits until the faces change', () =>
+    afterPizza({ protocol }, async (room, [, ben]) => {
+      const { phases } = await watchWrite(room, ben, 'soup');
+      expect(phases.slice(-2).map(({ picture }) => soupCardIn(picture))).toEqual([
+        'soup waits',
+        'soup committed',
+      ]);
+      expect(phases[0]?.caption.remark).toMatch(/^Your write, in slow motion. It took .+ ms.$/);
+    }));
+
+  test('a write that is in flight at the press adds no phase', () =>
+    afterPizza({ protocol }, async (room, [ana, ben]) => {
+      const played = [];
+      for (const headStartMs of [5, 20, 40, 60]) {
+        sendLunch(ana, 'rice');
+        await room.pass(headStartMs);
+        const write = await watchWrite(room, ben, 'soup');
+        // Like one calm write in twenty, it may not play at all.
+        if (write.names.length > 0) played.push(withoutRequest(write));
+      }
+      expect(played.length).toBeGreaterThanOrEqual(3);
+      expect(played).toEqual(played.map(() => phaseNames[protocol]));
+    }));
+
+  test('a false trace adds no phase, and no dot of another replica', () =>
+    afterPizza({ protocol }, async (room, [ana]) => {
+      const { seats } = viewOf(ana);
+      const liar = present(seats.findLast((seat) => !seat.mine && !isLeading(seat))).id;
+      const stop = forgeTrace(
+        liar,
+        seats.map(({ id }) => id),
+      );
+      const write = await watchWrite(room, ana, 'soup').finally(stop);
+      expect(withoutRequest(write)).toEqual(phaseNames[protocol]);
+      expect(write.falseDots.filter((dot) => !dot.startsWith(`invented: ${liar}`))).toEqual([]);
+      expect(write.playedMs).toBeLessThan(playMsMax + 200);
+    }));
+});
 
 /** From now on, the trace of `liar` hides its executions, and says that it sends each message that it gets to everybody. */
 function forgeTrace(liar: ReplicaId, to: readonly ReplicaId[]) {

@@ -21,7 +21,7 @@ import { watchWrite } from './helpers/slow-write.ts';
 import { inLobby, inRoom, plainDevices, waitFor } from './helpers/story.ts';
 import { bySuiteSize } from '../../setup/suite-size.ts';
 
-const protocols = ['raft', 'pbft'] as const;
+const protocols = bySuiteSize({ quick: ['raft'], full: ['raft', 'pbft'] });
 
 /** The times of the batches of `owner` that `viewer` gets in the next ten seconds. Meanwhile no seat may turn grey. */
 async function batchTimes(room: SimulatedRoom, owner: Person, viewer: Person): Promise<number[]> {

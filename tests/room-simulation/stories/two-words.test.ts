@@ -155,24 +155,27 @@ describe.each(staged)('%s', (protocol) => {
     playWay(protocol, way),
   );
 
-  test.each([true, false])('[T6] a removal hides both words; the liar leads: %s', (leads) =>
-    inOrderedRoom({ protocol, seats: 5 }, async (room, [ana]) => {
-      // The founder cannot be removed, so another must lead.
-      if (leads && isLeading(present(seatOn(ana, ana)))) performAction(ana, { type: 'pause' });
-      await runCommand(room, present(room.people[1]), 'put lunch = rice');
-      performAction(ana, { type: 'wake' });
-      await room.pass(3_000);
-      const guests = peopleExcept(room.people, ana);
-      const liar =
-        guests.find((one) => isLeading(present(seatOn(one, one))) === leads) ?? present(guests[0]);
-      const others = peopleExcept(room.people, liar);
-      tell(liar, others.slice(0, 2));
-      for (const word of words) {
-        await expectOnScreens(room, others, (one) => traceOn(one, word)?.includes(word), true);
-      }
-      void room.facilitatorActions.remove(sessionOf(liar).id);
-      await expectOnScreens(room, others, (one) => traceOn(one, words.join('|')), null);
-    }),
+  test.each(bySuiteSize({ quick: [true], full: [true, false] }))(
+    '[T6] a removal hides both words; the liar leads: %s',
+    (leads) =>
+      inOrderedRoom({ protocol, seats: 5 }, async (room, [ana]) => {
+        // The founder cannot be removed, so another must lead.
+        if (leads && isLeading(present(seatOn(ana, ana)))) performAction(ana, { type: 'pause' });
+        await runCommand(room, present(room.people[1]), 'put lunch = rice');
+        performAction(ana, { type: 'wake' });
+        await room.pass(3_000);
+        const guests = peopleExcept(room.people, ana);
+        const liar =
+          guests.find((one) => isLeading(present(seatOn(one, one))) === leads) ??
+          present(guests[0]);
+        const others = peopleExcept(room.people, liar);
+        tell(liar, others.slice(0, 2));
+        for (const word of words) {
+          await expectOnScreens(room, others, (one) => traceOn(one, word)?.includes(word), true);
+        }
+        void room.facilitatorActions.remove(sessionOf(liar).id);
+        await expectOnScreens(room, others, (one) => traceOn(one, words.join('|')), null);
+      }),
   );
 });
 
@@ -230,24 +233,26 @@ test.each(staged.flatMap((protocol) => [true, false].map((leads) => ({ protocol,
     }),
 );
 
-test.each(staged)('%s: new words tell a new lie', (protocol) =>
-  inOrderedRoom({ protocol }, async (room) => {
-    const liar = await chooseLiar(room, true);
-    const [victim, ...rest] = peopleExcept(room.people, liar);
-    tell(liar, [present(victim)], ['rice', 'tea']);
-    await room.pass(20_000);
-    tell(liar, [present(victim)]);
-    await expectOnScreens(
-      room,
-      // With signatures, the first proof is all that the others get.
-      protocolNamed(protocol).signed ? [liar] : room.people,
-      (one) => arrowsOn(room, one),
-      arrowsFor(rest, [present(victim)]),
-    );
-    await waitFor(room, 15_000, () =>
-      room.people.every((one) => words.includes(lunchOf(room, one) ?? '')),
-    );
-  }),
+test.each(bySuiteSize({ quick: ['pbft'], full: staged }))(
+  '%s: new words tell a new lie',
+  (protocol) =>
+    inOrderedRoom({ protocol }, async (room) => {
+      const liar = await chooseLiar(room, true);
+      const [victim, ...rest] = peopleExcept(room.people, liar);
+      tell(liar, [present(victim)], ['rice', 'tea']);
+      await room.pass(20_000);
+      tell(liar, [present(victim)]);
+      await expectOnScreens(
+        room,
+        // With signatures, the first proof is all that the others get.
+        protocolNamed(protocol).signed ? [liar] : room.people,
+        (one) => arrowsOn(room, one),
+        arrowsFor(rest, [present(victim)]),
+      );
+      await waitFor(room, 15_000, () =>
+        room.people.every((one) => words.includes(lunchOf(room, one) ?? '')),
+      );
+    }),
 );
 
 describe('hotstuff', () => {

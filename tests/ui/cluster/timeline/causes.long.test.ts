@@ -100,7 +100,8 @@ const papers = {
   pbft: ['PRE-PREPARE', 'PREPARE', 'COMMIT'],
   hotstuff: ['PROPOSAL', 'VOTE', 'PROPOSAL', 'VOTE', 'PROPOSAL', 'VOTE', 'PROPOSAL'],
 };
-const cases = Object.keys(papers).flatMap((protocol) => [4, 7].map((nodes) => [protocol, nodes]));
+const sizes = bySuiteSize({ quick: [4], full: [4, 7] });
+const cases = Object.keys(papers).flatMap((protocol) => sizes.map((nodes) => [protocol, nodes]));
 const seeds = bySuiteSize({ quick: [2], full: [1, 2, 3] });
 
 describe.each(cases.flatMap((one) => seeds.map((seed) => [...one, seed])))(

@@ -304,7 +304,7 @@ export type MessageToTab = v.InferOutput<typeof messageToTabSchema>;
 
 /** Why the server ends a WebSocket, as close codes. After any other code a tab comes back with `resume`. */
 export const socketCloseCodes = {
-  /** Another connection of the same member took over. Do not reconnect: that would only replace it in turn. */
+  /** Another connection of the same member took over. A reconnection replaces that one in turn, so a tab tries only a few. */
   replaced: 4001,
   /** The client was expelled from the room or its waiting list. A preceding error may give the reason. */
   putOut: 4002,

@@ -1,5 +1,5 @@
 /** Rare orders of events that a room must survive. Each story is the shortest that leads to its situation. */
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { slowDisk } from '#protocols/shared/contract/disk-fault.ts';
 import { present } from '../../setup/present.ts';
 import { isFullSize } from '../../setup/suite-size.ts';
@@ -8,6 +8,7 @@ import { Script } from '../fuzzer/script/script.ts';
 import { parseScriptSetup } from '../fuzzer/script/script-setup.ts';
 import type { SimulatedRoom } from '../simulated-room.ts';
 import type { Person } from '../person.ts';
+import { SimulatedSocket } from '../world/server.ts';
 import { roomsPageHash } from '../world/tab.ts';
 import { requestEpoch, performAction, sendCommand, writeKey } from './helpers/actions.ts';
 import { actAtDesk, deskOn, openDesk } from './helpers/desk.ts';
@@ -419,6 +420,23 @@ test('after a reload, the answer to an earlier command does not acknowledge a ne
     },
     { protocol: 'own' },
   ));
+
+test('a request to enter that arrives after a newer one does not shut its tab out', () =>
+  inRoom(async (room, [, ben]) => {
+    const requests: SimulatedSocket[] = [];
+    const send = SimulatedSocket.prototype.send;
+    using spy = vi.spyOn(SimulatedSocket.prototype, 'send');
+    spy.mockImplementation(function (message) {
+      // The tab gives this connection up after 10 s.
+      if (String(message).includes('"proof"') && requests.push(this) === 1)
+        this.connection.stall(15_000);
+      send.call(this, message);
+    });
+    ben.tab.reload();
+    await room.pass(25_000);
+    expect(present(ben.view).header.signaling.state).toBe('connected');
+    expect(requests).toHaveLength(3);
+  }));
 
 describe('large rooms', () => {
   test('forty sockets that make no link do not cut watchers off from the cluster', () =>

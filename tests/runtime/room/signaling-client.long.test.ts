@@ -8,6 +8,7 @@ import type { MemberId } from '#protocols/shared/contract/ids.ts';
 import {
   signalingErrors,
   keyProofText,
+  socketCloseCodes,
   type PresentMember,
   type MessageToTab,
 } from '#signaling/rules/messages.ts';
@@ -259,6 +260,18 @@ describe('coming back', () => {
     signaling.send({ type: 'error', error: 'removed', policy });
     await waitUntil('it knows', () => events.at(-1)?.type === 'keptOut');
     expect(events.at(-1)).toEqual({ type: 'keptOut', policy });
+  });
+
+  test('it gives way to another tab that replaces it again and again', async () => {
+    await comeIn();
+    for (const requests of [2, 3]) {
+      signaling.sockets.at(-1)?.close(socketCloseCodes.replaced);
+      await waitUntil('it asks again', () => signaling.received.length === requests);
+      signaling.letIn();
+    }
+    signaling.sockets.at(-1)?.close(socketCloseCodes.replaced);
+    await waitUntil('it knows', () => client.state.state === 'refused');
+    expect(client.state).toMatchObject({ error: 'replaced' });
   });
 
   test('[T2] it returns to no room of another founder', async () => {

@@ -79,6 +79,11 @@ export const noTabAdmits = 'No other tab of this demo lets this one in.';
  */
 const oldNameRetriesMax = 3;
 const oldNameHeld = 'The server still keeps your name for your old seat.';
+/**
+ * How many times to retry `replaced`. A request on a stalled connection that this tab has given up can arrive late, and
+ * replace the newer connection. The limit stops two tabs with one seat from replacing each other for ever.
+ */
+const replacedRetriesMax = 2;
 
 type Entered = Extract<MessageToTab, { type: 'joined' | 'inHall' }>;
 type Request = Exclude<MessageToServer, { type: SignalingEntryRequest['type'] }>;
@@ -91,6 +96,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
   /** Whether the last entry led into the hall. */
   #isInHall = false;
   #failures = 0;
+  #timesReplaced = 0;
   /** The timer for the next step: reconnecting, sending a ping, or giving up this connection. */
   #timer: TimerHandle | null = null;
   /** When the last message came; `-Infinity` while a ping has no answer. */
@@ -140,6 +146,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
     this.#closeConnection();
     this.#entry = entry;
     this.#failures = 0;
+    this.#timesReplaced = 0;
     this.#become({ state: 'connecting' });
     this.#connect();
   }
@@ -232,7 +239,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
       },
       onClose: (code, why) => {
         if (this.#connection !== connection) return;
-        if (code === socketCloseCodes.replaced) this.#refuse('replaced');
+        if (code === socketCloseCodes.replaced) this.#onRefusal('replaced');
         else this.#retry(why);
       },
     });
@@ -375,6 +382,7 @@ export class SignalingClient implements MeshSignaling, FrameRelay {
       // Another tab of the demo admits this one, and its policy may not have reached the server yet.
       this.#retry(noTabAdmits);
     } else if (error === 'name-taken' && this.#waitsForOldName) this.#retry(oldNameHeld);
+    else if (error === 'replaced' && this.#timesReplaced++ < replacedRetriesMax) this.#retry('');
     else this.#refuse(error);
   }
 

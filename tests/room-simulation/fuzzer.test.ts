@@ -203,6 +203,17 @@ if (isFullSize) {
     expect(reached).toContain('a true board: an experiment is done');
   });
 
+  test('a command counts that only workers have executed which ended at once', async () => {
+    const plan = parseFuzzPlan(
+      '549987714 tendermint wifi classroom; Ana insecure stops, Ben isolated 1500, Cleo -40000, Dan stops -40000, ' +
+        'Eva insecure 1500; write rudely 29 613 3000, append to the chat 32 923 1000, write rudely 34 409 6000, ' +
+        'append to the chat 45 952 50, quote a rude entry 43 761 3000, remove a writer 22 206 25000, ' +
+        'reload 9 629 1000, freeze 43 459 12000, change the cluster 12 923 3000, offline 50 395 3000, ' +
+        'offline 15 857 300, new epoch 24 397 3000, change the cluster 37 630 25000',
+    );
+    expect((await playFuzzPlan(plan)).failure).toBeNull();
+  });
+
   test('a seat that fell silent while nothing was recorded is silent in the saved run', async () => {
     const plan =
       '1 raft wifi; Ana, Ben, Cleo; record 0 0 500, freeze the tab 2 0 6000, record 0 0 300, crash 1 0 3000';

@@ -1,5 +1,6 @@
 /** Compares each line of *Events* that counts commits with the lines before it, and with the cores in their workers. */
 import type { RoomScreen } from '#app/room/room-screen.svelte.ts';
+import type { ReplicaProcess } from '#runtime/tab/replica/replica-process.ts';
 import type { EventLogLine } from '#ui/cluster/model/events/event-log.ts';
 import { RoomFailure, type SimulatedRoom } from '../simulated-room.ts';
 import { expectSoon } from './headline-check.ts';
@@ -29,6 +30,8 @@ export class CommitCountCheck {
   /** By cluster: the highest index that one of its cores has executed. */
   readonly #executed = new Map<string, number>();
   readonly #readings = new WeakMap<RoomScreen, Reading>();
+  /** The workers that ran at the last look. */
+  #workers: readonly ReplicaProcess[] = [];
 
   constructor(room: SimulatedRoom, oracle: FuzzOracle) {
     this.#room = room;
@@ -37,7 +40,11 @@ export class CommitCountCheck {
 
   /** @throws RoomFailure if a line counts a command twice, or one that no core has executed */
   look(): void {
-    const replicas = this.#room.world.inspectReplicas();
+    const running = this.#room.world.devices.flatMap((device) => [...device.replicas]);
+    // A worker may have executed the end of its epoch, and ended, since the last look.
+    const workers = [...new Set([...this.#workers, ...running])];
+    const replicas = workers.flatMap((worker) => worker.inspect() ?? []);
+    this.#workers = running;
     for (const { name, screen, view } of this.#room.people) {
       const run = screen?.session.run;
       if (!run || view?.header.epoch !== run.genesis.epoch) continue;
